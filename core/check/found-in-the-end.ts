@@ -2,7 +2,7 @@ import type { Trace, TraceRecord } from '../trace/record.ts';
 import { deathOf } from '../facts/faults.ts';
 import { seesZnodes, requestedPath, znodeChanges } from '../facts/znodes.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { entered, endMsOf, stepsOf } from '../facts/steps.ts';
+import { entered, endMsOf, isComplete, stepsOf } from '../facts/steps.ts';
 import { type Check, didNotHappen, type Finding, holdsSoFar } from './verdict.ts';
 
 /**
@@ -18,7 +18,8 @@ export const foundInTheEnd: Check = (trace) => {
   const measured = isThere ? 0 : Math.round(endMsOf(trace) - (since?.atMs ?? 0));
   const found = { measured, expected: 0, unit: 'ms' };
   const records = since ? [since.seq] : [];
-  if (!isThere) return { verdict: 'broken', why: 'nobody finds the service in the end', records, ...found };
+  if (!isThere && isComplete(trace))
+    return { verdict: 'broken', why: 'nobody finds the service in the end', records, ...found };
   return holdsSoFar(trace, found);
 };
 

@@ -2,6 +2,7 @@
 import { typedInstant } from './parse/clock.ts';
 import { editGrammar, reworded } from './parse/quotes.ts';
 import { typedName } from './parse/spellings.ts';
+import { sessionsOf } from '../facts/sessions.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
 import type { Preset } from '../machines/lock-service/presets.ts';
 import { nextWait, type Backoff } from '../machines/retry/backoff.ts';
@@ -178,21 +179,26 @@ const clientVersions: Record<Client, string> = {
 };
 
 /** A text names a library, but its versions may behave differently. */
-function clientVersion({ settings: { client } }: Context): Found {
-  return [client && { says: clientVersions[client] }];
+function clientVersion(context: Context): Found {
+  const { client } = context.settings;
+  return [client && { says: (isReal(context) ? 'clients behave like ' : '') + clientVersions[client] }];
 }
 
 function defaultClient(context: Context, client: Client): Assumption {
   return { ...setting(context, `client ${client}`), says: `client ${client} (${clientVersions[client]})` };
 }
 
+/** On a real ZooKeeper, nothing is assumed about the servers or the network. */
+const isReal = ({ played }: Context): boolean => played.run?.trace.header.world === 'live' && !played.script.isOwnCode;
+
 function sessions(context: Context): Found {
   const { on, client, sessionTimeoutMs } = context.settings;
   const session = inputOf(context, 'session');
   if (!session) return [];
+  const [grantedMs = session.timeoutMs] = isReal(context) ? sessionsOf(context.played.run!.trace).leaseMs.values() : [];
   return [
-    !on && !client && setting(context, 'on ZooKeeper'),
-    !sessionTimeoutMs && setting(context, `session timeout ${formatTime(session.timeoutMs)}`),
+    !on && !client && !isReal(context) && setting(context, 'on ZooKeeper'),
+    !sessionTimeoutMs && setting(context, `session timeout ${formatTime(grantedMs)}`),
   ];
 }
 
@@ -205,6 +211,12 @@ function servers(context: Context): Found {
   } = context;
   if (!ensemble || faults.length === 0) return [];
   const isKazoo = inputOf(context, 'session')?.behaviour === clientPresets.kazoo28;
+  if (isReal(context))
+    return [
+      !settings.client && {
+        says: `clients behave like ${isKazoo ? clientVersions.kazoo : 'ZooKeeper 3.8’s Java client'}`,
+      },
+    ];
   return [
     !settings.servers && setting(context, `${ensemble.servers} server`),
     !settings.client &&
@@ -507,7 +519,9 @@ function wholeRun(context: Context): Found {
   } = context;
   const [leastMs, mostMs] = scenario.network.latencyMs;
   return [
-    settings.latencyMs === undefined && setting(context, `network delay ${formatTime((leastMs + mostMs) / 2)}`),
+    settings.latencyMs === undefined &&
+      !isReal(context) &&
+      setting(context, `network delay ${formatTime((leastMs + mostMs) / 2)}`),
     (!figure || context.setup.calling !== undefined || run!.endMs >= scenario.endMs) && {
       says: `ends at ${run!.instant(run!.endMs)}`,
     },

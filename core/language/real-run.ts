@@ -1,13 +1,16 @@
 /** Judges and draws the trace of a text that ran on a real ZooKeeper. It needs only that trace, and simulates nothing. */
 import { faultRecordsOf } from '../facts/faults.ts';
+import { unobservedIn } from '../facts/observed.ts';
 import { sessionsOf } from '../facts/sessions.ts';
-import { isComplete, recordsOfKind } from '../facts/steps.ts';
+import { isComplete } from '../facts/steps.ts';
 import type { RunView } from '../frame/figure/run.ts';
 import type { Trace } from '../trace/record.ts';
 import type { Setup } from './build/setup.ts';
 import { parse } from './index.ts';
 import type { CutShort } from './judge/cut-short.ts';
 import { nextFault, type TimedFault } from './judge/next-fault.ts';
+import { whyUnobserved } from './judge/unobserved.ts';
+import { coverageOf, isUnknown, type Untested } from './judge/untested.ts';
 import type { Script } from './parse/script.ts';
 import { sessionTimeoutOf } from './parse/settings.ts';
 import { cutOf, isQuiet, planOf, runIn, scenarioOf, timedFaultsOf, type Played } from './play.ts';
@@ -25,13 +28,37 @@ export function judgeRealRun(trace: Trace, { draws = true }: Pick<RunOptions, 'd
   const storyMs = realPlanOf(script, setup, injected, trace).endMs;
   const isExtended = storyMs < Math.min(run.endMs, Math.max(...timesMs));
   const story = isExtended ? runIn(upTo(trace, storyMs, 'time'), setup) : run;
-  return judgeRun({
+  const judged = judgeRun({
     ...played,
     script,
     evidence: timesMs.map((timeMs) => ({ run: timeMs > storyMs ? run : story, setup, cut: cutBefore(timeMs, played) })),
     extended: () => undefined,
     ...(draws && { draw: (judge) => drawPlayed(script, played, judge) }),
   });
+  return withoutGuesses(judged, run, setup);
+}
+
+/** Replaces each answer that rests on what the run didn't see, so that no verdict or caption states it. */
+function withoutGuesses(played: TextRun, run: RunView, setup: Setup): TextRun {
+  const { script, idle = [] } = played;
+  const unseen = idle.filter((fault) => whyUnobserved(fault, run, setup) !== undefined);
+  const noFault =
+    unseen[0] &&
+    `The fault on line ${unseen[0].line} waits for an event that wasn’t seen. ${whyUnobserved(unseen[0], run, setup)}`;
+  const judged = played.judged!.map((judgement, at) => {
+    const { line, text } = judgement;
+    const says = noFault ?? whyUnobserved(script.expects[at]!, run, setup);
+    const unknown: Untested | undefined =
+      says === undefined ? whyStopped(played, at) : { line, code: 'unobserved', says };
+    return unknown ? { line, text, holds: true, says: `Not tested. ${unknown.says}`, unknown } : judgement;
+  });
+  return { ...played, judged, idle: judged.length > 0 ? idle.filter((fault) => !unseen.includes(fault)) : idle };
+}
+
+/** Several expectations may share a line, so this looks at one alone. */
+function whyStopped(played: TextRun, at: number): Untested | undefined {
+  const script = { ...played.script, expects: [played.script.expects[at]!] };
+  return coverageOf({ ...played, script, judged: [played.judged![at]!], injected: [] }).untested.find(isUnknown);
 }
 
 /** A real run can't be repeated for longer, so callers with a rate get their end from the text alone. */
@@ -59,11 +86,13 @@ export function realPlanOf(
 }
 
 function playedIn(trace: Trace, script: Script, setup: Setup): Played {
-  const unobserved = recordsOfKind(trace, 'end')[0]?.unobserved;
+  const unobserved = unobservedIn(trace);
   const isLost = unobserved?.why === 'disconnected';
   const run = runIn(isLost ? upTo(trace, unobserved.fromMs, 'stopped') : trace, setup);
-  const injected = [...timedFaultsOf(script), ...triggeredFaults(script, run, setup)];
   const isStopped = !isComplete(run.trace);
+  const injected = [...timedFaultsOf(script), ...triggeredFaults(script, run, setup)].filter(
+    ({ fromMs }) => !isStopped || fromMs <= run.endMs,
+  );
   const cut: CutShort | undefined = isStopped
     ? { atMs: run.endMs, limit: isLost ? 'observer' : 'interrupt', busy: [], faults: [] }
     : cutOf(run, realPlanOf(script, setup, injected, trace), injected);

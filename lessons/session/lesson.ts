@@ -22,7 +22,7 @@ import {
 import { ana, anasSession, anaUnderStage, listing } from './lanes.ts';
 import { readLog } from './read-log.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { expiredSessions, lostConnections, stillListed } from '../kit/outcome/sessions.ts';
+import { expiredSessions, lostConnections, mayHideExpiry, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
 
 const { zooKeeper38, zooKeeper393 } = clientPresets;
@@ -244,6 +244,8 @@ show 25 s`,
 function leftWithoutSession(trace: Trace): Finding {
   const opened = stepsWith(trace, 'connected', 'ana/session').at(-1);
   const ended = opened && endOf(opened.effects.findLast(({ type }) => type === 'connected')!['sessionId'], trace);
+  if (!ended && mayHideExpiry(trace))
+    return { verdict: 'unknown', why: 'only the server knows whether the session expired' };
   if (!ended || ended.seq < opened.seq || !isComplete(trace))
     return didNotHappen(trace, 'ana has a session in the end');
   return { verdict: 'holds', records: [ended.seq], measured: Math.round(endMsOf(trace) - ended.atMs), unit: 'ms' };

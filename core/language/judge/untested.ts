@@ -19,8 +19,9 @@ export interface JudgedScript {
   script: Script;
   setup?: Setup;
   run?: RunView;
-  /** For each `expect`, in order. */
-  judged?: readonly (Judgement & Pick<Expectation, 'line' | 'text'> & { cut?: CutShort | undefined })[];
+  /** For each `expect`, in order. With `unknown`, a real run can't tell, and `holds` only says that it found no failure. */
+  judged?: readonly (Judgement &
+    Pick<Expectation, 'line' | 'text'> & { cut?: CutShort | undefined; unknown?: Untested })[];
   /** The faults that were injected, each with its time. */
   injected?: readonly TimedFault[];
   /** Faults that wait for something that never happens. */
@@ -32,7 +33,7 @@ export interface JudgedScript {
 /** A line of a text that its run didn't test. */
 export interface Untested {
   line: number;
-  code: 'fault-hits-nothing' | 'fault-never-comes' | 'cut-short' | 'nothing-to-judge';
+  code: 'fault-hits-nothing' | 'fault-never-comes' | 'cut-short' | 'nothing-to-judge' | 'interrupted' | 'unobserved';
   /** The reason, as a sentence. */
   says: string;
 }
@@ -52,15 +53,20 @@ export function coverageOf(played: JudgedScript): Coverage {
   if (!run || !setup) return { untested: [], undecided: [] };
   const missed = [...missedFaults(played, run, setup), ...unmetChanges(script, run, setup)];
   const open = script.expects.flatMap(({ line, claim }, at): Untested[] => {
-    const { holds, isWitnessed, isVacuous, says, cut: own = cut } = judged[at]!;
-    const isDecided = isWitnessed && !(holds && own && liesBeyond(claim, own));
+    const { holds, isWitnessed, isVacuous, says, unknown, cut: own = cut } = judged[at]!;
+    if (unknown) return [unknown];
+    const isDecided = isWitnessed && !(own && (holds || own.limit in stopCodes) && liesBeyond(claim, own));
     if (own && !isDecided && !isOver(claim, own, run, setup))
-      return [{ line, code: 'cut-short', says: describeCut(own, setup) }];
+      return [{ line, code: stopCodes[own.limit] ?? 'cut-short', says: describeCut(own, setup) }];
     const why = isVacuous ? says : whyPointless(claim, setup);
     return why === undefined ? [] : [{ line, code: 'nothing-to-judge', says: why }];
   });
   if (cut && script.expects.length === 0)
-    open.push({ line: script.declarations[0]!.line, code: 'cut-short', says: describeCut(cut, setup) });
+    open.push({
+      line: script.declarations[0]!.line,
+      code: stopCodes[cut.limit] ?? 'cut-short',
+      says: describeCut(cut, setup),
+    });
   const stands = (claim: Assertion, judgement: Judgement) =>
     standsWithoutFault(claim, judgement) ||
     missed.every((fault) => !judgement.holds && isOver(claim, fault, run, setup));
@@ -76,6 +82,18 @@ export function coverageOf(played: JudgedScript): Coverage {
     undecided: undecided.map(({ line }) => line),
   };
 }
+
+const stopCodes: Partial<Record<CutShort['limit'], Untested['code']>> = {
+  interrupt: 'interrupted',
+  observer: 'unobserved',
+};
+
+/** @returns the lines of which a real run knows nothing: they neither hold nor fail. */
+export function unknownLines({ untested }: Pick<Coverage, 'untested'>): number[] {
+  return untested.filter(isUnknown).map(({ line }) => line);
+}
+
+export const isUnknown = ({ code }: Untested): boolean => code === 'interrupted' || code === 'unobserved';
 
 const limits = {
   time: 'the longest that a run can be',

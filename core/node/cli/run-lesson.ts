@@ -1,4 +1,5 @@
 import { type RunRequest, choose, editionOf, findLesson } from '../../../lessons/kit/choose.ts';
+import { compareLessonRuns } from '../../../lessons/kit/compare-runs.ts';
 import { withFullSize, type FullSize, type Model } from '../../../lessons/kit/model.ts';
 import { headerOf, playKeeping, scenarioOf, type Choices } from '../../../lessons/kit/run.ts';
 import { lessons } from '../../../lessons/index.ts';
@@ -8,6 +9,8 @@ import { allSets } from '../../../lessons/extras/playground/sets.ts';
 import { formatCount } from '../../text/count.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { UsageError } from '../../text/usage-error.ts';
+import { serverNames } from '../../scenario/faults.ts';
+import { refuseUnsupported } from '../live/faults.ts';
 import { runLive } from '../live/run-live.ts';
 import { readDecisions } from '../views/decisions.ts';
 import { readOnOption } from '../wire/servers.ts';
@@ -32,7 +35,11 @@ export async function runLesson(what: string, options: Options): Promise<number>
   const trace = on === 'sim' ? simulated(lesson, choices, out) : await live(lesson, choices, on, options);
   const output = out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout';
   const stage = options.steps ? (await import('../../../lessons/kit/stage.ts')).stageFor(lesson, trace) : undefined;
-  return report(lesson, choices.variant, trace, json, output, stage?.steps);
+  const real =
+    on === 'sim'
+      ? undefined
+      : { comparison: compareLessonRuns(lesson, choices.variant, simulatedLike(trace, lesson, choices), trace), out };
+  return report(lesson, choices.variant, trace, json, output, stage?.steps, real);
 }
 
 /** `--set` can't change the knobs that the full size fixes. */
@@ -79,13 +86,26 @@ function simulated(lesson: Model, choices: Choices, out: string | undefined): Tr
   }
 }
 
+/** The simulated ensemble has as many servers as the real one, since the clients and the faults count on that. */
+function simulatedLike({ header: { servers = 1 } }: Trace, lesson: Model, choices: Choices): Trace {
+  const header = headerOf(lesson, choices, { world: 'sim', servers });
+  const { ensemble, ...rest } = scenarioOf(lesson, choices, header);
+  const size = Math.max(servers, ensemble?.servers ?? 1) as 1 | 3 | 5;
+  const scenario = { ...rest, ...(ensemble && { ensemble: { ...ensemble, servers: size } }) };
+  return withProgress((bar) => simulateShowing(bar)({ header, scenario }));
+}
+
 function live(lesson: Model, choices: Choices, on: string, options: Options): Promise<Trace> {
   if (choices.decisions.some(({ type }) => type === 'drop' || type === 'delay' || type === 'twice'))
     throw new UsageError('drop, delay and twice work only in simulation: leave out --on or --decide');
-  return onEnsemble(readOnOption(on), options, {
+  const target = readOnOption(on);
+  const servers = target.servers.length;
+  const scenario = scenarioOf(lesson, choices, { servers });
+  for (const fault of scenario.faults) refuseUnsupported(fault, serverNames(servers));
+  return onEnsemble(target, options, {
     sessionTimeoutMs: choices.knobs['sessionTimeoutMs'] ?? 10_000,
     callers: choices.knobs['callers'],
     headerIn: (environment) => headerOf(lesson, choices, environment),
-    play: (run) => runLive({ ...run, scenario: scenarioOf(lesson, choices, run.header) }),
+    play: (run) => runLive({ ...run, scenario }),
   });
 }

@@ -1,6 +1,13 @@
 /** `zootrope run TEXT.txt --on HOST` */
+import type { Comparison } from '../../check/comparison.ts';
+import { isEvidence } from '../../facts/steps.ts';
+import { compareTextRuns } from '../../language/compare-runs.ts';
+import { canInject, classifyTarget, describeRefusal } from '../../scenario/faults.ts';
+import { UsageError } from '../../text/usage-error.ts';
+import type { TextLocation } from '../docs/report.ts';
 import { proofOf, type Proof } from '../../fence/prove.ts';
 import { sessionTimeoutOf } from '../../language/parse/settings.ts';
+import { isQuiet } from '../../language/play.ts';
 import { judgeRealRun, realSetupOf } from '../../language/real-run.ts';
 import type { TextRun } from '../../language/run.ts';
 import { timeNeeded } from '../../language/unjudged-run.ts';
@@ -9,15 +16,49 @@ import { readOnOption } from '../wire/servers.ts';
 import { onEnsemble } from './on-ensemble.ts';
 import type { Options } from './options.ts';
 
-export async function proveOnEnsemble(text: string, simulated: Proof, options: Options): Promise<Proof> {
-  const { script, setup, run } = simulated.played as Required<TextRun>;
+/** @param simulated the run of a valid text, which also says how long the real one must be. */
+export async function proveOnEnsemble(
+  text: string,
+  place: TextLocation,
+  simulated: TextRun,
+  options: Options,
+): Promise<{ proof: Proof; comparison: Comparison }> {
+  const refusal = refusalOf(simulated);
+  if (refusal)
+    throw new UsageError(
+      `${place.file}:${place.firstLine + refusal.line - 1}: ${refusal.says}. Leave out --on to simulate it`,
+    );
+  const { script, setup, run } = simulated as Required<TextRun>;
+  const lastMs = run.trace.records.findLast((record) => record.kind === 'step' && isEvidence(record))!.atMs;
   const namedMs = Math.max(0, ...script.expects.map(({ claim }) => timeNeeded(claim, setup)));
   const leastMs = setup.restMs === undefined ? namedMs : run.endMs;
   const trace = await onEnsemble(readOnOption(options.on!), options, {
     sessionTimeoutMs: sessionTimeoutOf(script.settings),
+    expectedMs: Math.min(run.endMs, Math.max(leastMs, lastMs + (isQuiet(run) ? 0 : (setup.progress?.settleMs ?? 0)))),
     isIsolated: true,
     headerIn: (environment) => ({ ...run.trace.header, text, vantage: 'client', ...environment }),
     play: (live) => playText(live, { script, setup: realSetupOf(script, setup), leastMs }),
   });
-  return proofOf(judgeRealRun(trace, { draws: false }), trace.header.seed);
+  const real = judgeRealRun(trace, { draws: false });
+  return { proof: proofOf(real, trace.header.seed), comparison: compareTextRuns(simulated, real) };
+}
+
+function refusalOf({ script, scenario }: TextRun): { line: number; says: string } | undefined {
+  const { lines, declarations, faults } = script;
+  if (!scenario!.ensemble) {
+    const lease = declarations.find(({ actions }) =>
+      actions.some((action) => action.does === 'take' && action.leaseMs),
+    );
+    const line = lines.on ?? lines.client ?? lines.ttlMs ?? lease?.line;
+    return line === undefined
+      ? {
+          line: declarations[0]!.line,
+          says: '--on needs a lock, an election or a registration on ZooKeeper, and this text has none',
+        }
+      : { line, says: '--on needs a text about ZooKeeper, and this line chooses another lock service' };
+  }
+  const impossible = faults.find(
+    ({ fault: { type, targets } }) => !targets.every((name) => canInject('live', type, classifyTarget(type, name))),
+  );
+  return impossible && { line: impossible.line, says: describeRefusal('live', impossible.text) };
 }

@@ -65,10 +65,15 @@ export function findingLines(proof: Proof, { file, firstLine }: TextLocation, ru
   });
 }
 
-/** @returns a warning for each line that wasn't tested, except for the faults that `findingLines` lists. */
-export function untestedLines({ untested, idle }: Proof, { file, firstLine }: TextLocation, color: boolean): string[] {
+/** @returns a warning for each line that wasn't tested, except for those that `findingLines` lists. */
+export function untestedLines(
+  { untested, idle, played }: Proof,
+  { file, firstLine }: TextLocation,
+  color: boolean,
+): string[] {
   return untested
     .filter(({ line }) => !idle.some((fault) => fault.line === line))
+    .filter((entry) => !played.judged?.some(({ unknown }) => unknown === entry))
     .map(({ line, says }) => `${file}:${line + firstLine - 1}: ${markOf('untested', color)} Not tested. ${says}`);
 }
 
@@ -81,7 +86,7 @@ export function caveatLines(
   return caveats.map(({ line, says }) => `${file}:${line + firstLine - 1}: ${markOf('warns', color)} ${says}`);
 }
 
-/** @returns the `--json` report. Each `expect` is true or false, or null if the text could not be run. */
+/** @returns the `--json` report. Each `expect` is true or false, or null if the text could not be run or a real run can't tell. */
 export function jsonReport(
   { played, expected, idle, untested }: Proof,
   text: string,
@@ -97,7 +102,10 @@ export function jsonReport(
     ...(suggestion !== undefined && { instead: suggestion }),
   });
   return {
-    expect: played.diagnostics.length > 0 ? untried : expected.map(({ holds }) => holds),
+    expect:
+      played.diagnostics.length > 0
+        ? untried
+        : expected.map(({ holds }, at) => (played.judged?.[at]?.unknown ? null : holds)),
     mistakes: played.diagnostics.map(toJson),
     untested: untested.map(({ line, code, says }) => ({ line: line + firstLine - 1, code, says })),
     ...(warnings.length > 0 && { warnings: warnings.map((each) => ({ ...each, line: each.line + firstLine - 1 })) }),

@@ -37,8 +37,9 @@ export class ObservedTree {
     const owner = stat.ephemeralOwner;
     const ending = owner === noSession ? undefined : endingBehind(path, owner, atMs, trace);
     const ended = ending ? this.#end(owner, ending, atMs) : [];
-    // A notification has no zxid. This is the least that it can be.
-    return [...ended, { ...byServer, atMs, kind: 'znode', change: 'deleted', path, owner, zxid: stat.mzxid + 1 }];
+    // A notification has no zxid. This lower bound keeps the records in order.
+    const zxid = Math.max(stat.mzxid + 1, recordsOfKind(trace, 'znode').at(-1)!.zxid);
+    return [...ended, { ...byServer, atMs, kind: 'znode', change: 'deleted', path, owner, zxid }];
   }
 
   expired(session: string, atMs: number): Draft[] {

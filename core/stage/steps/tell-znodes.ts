@@ -1,5 +1,6 @@
 /** Requests to ZooKeeper: a write is told when it takes effect, and a read when its answer is back. */
 import type { Transfer } from '../../facts/messages.ts';
+import { sessionsOf } from '../../facts/sessions.ts';
 import { isInState } from '../../facts/steps.ts';
 import { aheadOf } from '../../machines/lock/line.ts';
 import { counted } from '../../text/count.ts';
@@ -63,6 +64,8 @@ class ZnodeTeller {
   /** By path: a successful delete that a recording didn't see arrive, until it is told. */
   readonly #unseenDeletes = new Map<string, Transfer>();
   readonly #toldEarly = new Set<Transfer>();
+  /** The writes that no reply says have failed. */
+  readonly #writes: Transfer[] = [];
   #hasShownWaiting = false;
 
   constructor(cast: StageCast, { transfers }: Episodes) {
@@ -76,6 +79,7 @@ class ZnodeTeller {
       if (isSequential(transfer.body['request'])) this.#lines.add(parentOf(path) ?? '');
       const reply = transfer.answer?.body;
       const isWrite = op in changesByOperation || op === 'multi' || op === 'closeSession';
+      if (isWrite && !(reply && replyError(reply))) this.#writes.push(transfer);
       if (!reply || !isWrite || replyError(reply)) continue;
       this.#writesByZxid.set(numberOf(reply, 'zxid') ?? -1, transfer);
       if (op === 'delete' && !transfer.ended) this.#unseenDeletes.set(path, transfer);
@@ -99,7 +103,8 @@ class ZnodeTeller {
 
   #tellChanges(episode: Episode, records: readonly RecordOf<'znode'>[]): Telling {
     const cast = this.#cast;
-    const fresh = records.filter(({ zxid }) => !this.#appliedMs.has(zxid));
+    const isObserved = cast.run.trace.header.vantage === 'client';
+    const fresh = records.filter(({ zxid }) => isObserved || !this.#appliedMs.has(zxid));
     const late = records.filter(({ zxid, atMs }) => atMs - (this.#appliedMs.get(zxid) ?? atMs) > lagMs);
     for (const { zxid, atMs } of fresh) this.#appliedMs.set(zxid, atMs);
     const changes = (fresh.length > 0 ? fresh : late).filter((change) => !this.#isScaffolding(change));
@@ -111,7 +116,8 @@ class ZnodeTeller {
       const text = `${processName(cast, first.actor)} catches up, and ${this.#describe(changes)} too.${fired}`;
       return telling(first.actor, text, 'lets a server catch up', { transfers });
     }
-    const request = this.#writesByZxid.get(first.zxid);
+    const request = isObserved ? this.#writeBehind(first, episode) : this.#writesByZxid.get(first.zxid);
+    if (request && isObserved) this.#toldEarly.add(request);
     if (!request || changes.some(({ zxid }) => zxid !== first.zxid))
       return telling(first.actor, `ZooKeeper ${this.#describe(changes)}.${fired}`, 'changes znodes', { transfers });
     const told = this.#tellWrite(request, changes);
@@ -129,10 +135,26 @@ class ZnodeTeller {
     };
   }
 
+  /** The observer of a real run doesn't learn the zxid of a deletion, and a reply that has one may be lost. */
+  #writeBehind({ change, path, zxid, seq, owner }: RecordOf<'znode'>, { changes }: Episode): Transfer | undefined {
+    if (change !== 'deleted' && this.#writesByZxid.has(zxid)) return this.#writesByZxid.get(zxid);
+    const ending = changes.find((record) => record.kind === 'session');
+    if (ending?.change === 'expired') return undefined;
+    const who = sessionsOf(this.#cast.run.trace).owners.get(owner);
+    return this.#writes.findLast((write) => {
+      if (write.sent.seq > seq || this.#toldEarly.has(write)) return false;
+      if (ending) return operationOf(write.body) === 'closeSession' && participantOf(write.from) === who;
+      const request = soleWriteOf(write.body['request']) ?? write.body['request'];
+      const asked = isSequential(request) ? path.slice(0, -10) : path;
+      return changesByOperation[textOf(request, 'op') ?? ''] === change && textOf(request, 'path') === asked;
+    });
+  }
+
   /** Worth saying only if somebody has watched the znode before. In an ensemble, another server may have a watch. */
   #isUnwatched(episode: Episode, { actor, path, seq }: RecordOf<'znode'>): boolean {
     const box = this.#cast.boxOf(actor);
-    if (box?.kind !== 'zookeeper' || box.members.length > 1) return false;
+    if (box?.kind !== 'zookeeper' || box.members.length > 1 || this.#cast.run.trace.header.vantage === 'client')
+      return false;
     const fires = episode.changes.some(({ kind }) => kind === 'watch') || notificationsIn(episode).length > 0;
     return !fires && box.watches.some((watch) => watch.path === path && watch.from.seq < seq);
   }
@@ -187,7 +209,8 @@ class ZnodeTeller {
     const told = withReaction(cast, episode, telling(to, text, doing, { transfers: [received] }));
     const cause = textOf(body, 'event') === 'NodeDeleted' ? this.#unseenDeletes.get(path) : undefined;
     const { seq } = episode.first;
-    if (!cause || cause.sent.seq > seq || (cause.answer?.ended?.seq ?? 0) < seq) return told;
+    if (!cause || this.#toldEarly.has(cause) || cause.sent.seq > seq || (cause.answer?.ended?.seq ?? 0) < seq)
+      return told;
     // The notification has overtaken the answer, at which the delete would be told.
     this.#unseenDeletes.delete(path);
     this.#toldEarly.add(cause);

@@ -18,7 +18,7 @@ function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
 }
 
 /** Whether a session may have expired without its client hearing of it: the client was killed, or is still out of touch. */
-function mayHideExpiry(trace: Trace): boolean {
+export function mayHideExpiry(trace: Trace): boolean {
   if (trace.header.vantage !== 'client') return false;
   const faults = faultRecordsOf(trace).filter(({ fault }) => fault.type !== 'cut');
   const isFaultOpen = faults.filter(({ change }) => change === 'ends').length * 2 < faults.length;

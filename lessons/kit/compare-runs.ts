@@ -1,0 +1,39 @@
+/** Compares a lesson's run on a real ZooKeeper with its simulation, by what the clients saw: such a run has no observer. */
+import { compareRuns, type Comparison, type KeyEvent } from '../../core/check/comparison.ts';
+import { grantsOf, termsIn } from '../../core/facts/holdings.ts';
+import { stepsWith } from '../../core/facts/steps.ts';
+import { capitalize } from '../../core/text/sentence.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import type { Model, Variant } from './model.ts';
+import { who } from './outcome/note.ts';
+import { whatHappened } from './outcome/outcome.ts';
+import { verdicts } from './run.ts';
+
+export function compareLessonRuns(lesson: Model, variant: Variant, simulated: Trace, real: Trace): Comparison {
+  const expected = verdicts(variant, simulated);
+  const claims = verdicts(variant, real).map(({ id, statement, verdict }, at) => ({
+    id,
+    text: statement,
+    simulated: expected[at]!.verdict,
+    real: verdict,
+  }));
+  const sideOf = (trace: Trace) => ({ trace, events: keyEventsOf(lesson, trace) });
+  return compareRuns(claims, sideOf(simulated), sideOf(real));
+}
+
+function keyEventsOf(lesson: Model, trace: Trace): KeyEvent[] {
+  const terms = termsIn(trace).map((term) => ({ text: `${who(term.who)} leads`, atMs: term.atMs }));
+  const grants = grantsOf(trace).map(({ step }) => ({ text: `${who(step.actor)} gets the lock`, atMs: step.atMs }));
+  const expiries = stepsWith(trace, 'expired', 'session').map(({ actor, atMs }) => ({
+    text: `${who(actor)} learns that the session has expired`,
+    atMs,
+  }));
+  // A fact reads `Late write: yes, at 22 s`. That of an expiry has the server's time in one run, and the client's in the other.
+  const facts = whatHappened(lesson, trace).facts.flatMap(({ id, says, atMs }) =>
+    atMs === undefined || id === 'expired' ? [] : { text: /^[^:]*(?:: no\b)?/.exec(says)![0], atMs },
+  );
+  return [...(terms.length > 0 ? terms : grants), ...expiries, ...facts].map(({ text, atMs }) => ({
+    text: capitalize(text),
+    atMs,
+  }));
+}
