@@ -12,6 +12,7 @@ const long = new RegExp(String.raw`@long|(?<![\w-])(?!(${quick.join('|')})\.)[\w
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
+  testIgnore: '**/e2e/fixtures/**',
   outputDir: 'test-results',
   snapshotPathTemplate: 'e2e/snapshots/{arg}{ext}',
   reporter: [['list'], ['./e2e/suite/skip-without-browser.ts']],

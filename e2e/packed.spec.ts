@@ -17,6 +17,7 @@ import { join } from 'node:path';
 import { expect, test } from 'playwright/test';
 import type { JSONReport } from 'playwright/types/testReporter';
 import { build } from 'vite';
+import { outsidePlaywright, runPlaywright, useFreePorts } from './playwright-project.ts';
 import { servePage } from './servers/serve-page.ts';
 import { startServe } from './servers/start-serve.ts';
 
@@ -164,6 +165,11 @@ test('early release', async ({ zoo, path }) => {
   await ana.create('/report');
   await ana.close();
 });
+test('nothing to write', async ({ zoo, path }) => {
+  const ana = await connect(zoo.connectString);
+  await ana.lock(path);
+  await ana.close();
+});
 test('unused path', ({ zoo }) => expect(zoo.connectString).not.toBe(''));
 test('missed fault', ({ zoo }): Promise<void> => zoo.fault('expire ana'));
 test('failed assertion', ({ zoo }) => expect(zoo.connectString).toBe(''));
@@ -185,74 +191,106 @@ test('two charges from a page', async ({ page, zooService }) => {
 `;
 
 for (const type of ['module', 'commonjs'])
-  test(
-    `the Playwright example and fixture work in a project of type ${type}`,
-    { tag: '@long' },
-    ({ launchOptions }) => {
-      const folder = installed();
-      link(folder, 'valibot', 'xstate', 'yaml', 'playwright');
-      cpSync(join(folder, 'node_modules/zootrope/docs/examples/playwright'), folder, { recursive: true });
-      const config = {
-        use: { launchOptions },
-        workers: 1,
-        reporter: 'json',
-        timeout: 120_000,
-        expect: { timeout: 60_000 },
-      };
-      writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
-      writeFileSync(join(folder, 'package.json'), JSON.stringify({ type }));
-      // Each failure costs a new worker, so these and the types are checked once, where modules are harder to load.
-      const isThorough = type === 'commonjs';
-      if (isThorough) {
-        writeFileSync(join(folder, 'own.spec.ts'), ownFixtures);
-        expect(typeErrors(folder, '--checkJs', 'own.spec.ts', 'report.spec.ts')).toBe('');
-      }
-      const env = Object.fromEntries(
-        Object.entries(process.env).filter(([name]) => !/^(PW|PLAYWRIGHT_JSON|TEST_)/.test(name)),
-      );
-      const { stdout } = spawnSync(process.execPath, ['node_modules/playwright/cli.js', 'test'], {
-        cwd: folder,
-        env,
-        encoding: 'utf8',
-      });
-      const results = (JSON.parse(stdout) as JSONReport).suites
-        .flatMap(({ specs }) => specs)
-        .map(({ title, tests }) => {
-          const { status, attachments, errors, stderr, annotations, steps = [] } = tests[0]!.results[0]!;
-          for (const warnings of status === 'passed' ? [stderr, annotations] : [])
-            expect(JSON.stringify(warnings).includes('Not tested: no holder'), title).toBe(title === 'early release');
-          expect(errors.length, title).toBeLessThan(2);
-          expect(errors[0]?.message.split('\n')[0] ?? '', title).not.toMatch(/is broken.{65}/);
-          return [
-            title,
-            [
-              status,
-              ...steps.map((step) => step.title),
-              ...attachments.map(({ name }) => name).filter((name) => name.startsWith('zootrope')),
-            ],
-          ];
-        });
-      expect(Object.fromEntries(results), stdout).toEqual({
-        'an editor whose session expired cannot save': ['passed', 'Fault: expire ana'],
-        ...(isThorough && {
-          'check broken after the last verdict': ['failed', 'zootrope-verdict', 'zootrope-figure', 'zootrope-run'],
-          'early release': ['passed'],
-          'unused path': ['failed', 'zootrope-verdict'],
-          'missed fault': ['failed', 'Fault: expire ana', 'zootrope-verdict'],
-          'failed assertion': ['failed', 'zootrope-verdict'],
-          'two charges from a page': [
-            'failed',
-            'Fault: the bank takes 200 ms',
-            'Heal: the bank takes 200 ms',
-            'zootrope-service-verdict',
-            'zootrope-service-run',
+  test(`the Playwright fixtures work in a project of type ${type}`, { tag: '@long' }, ({ launchOptions }) => {
+    const folder = installed();
+    link(folder, 'valibot', 'xstate', 'yaml', 'playwright');
+    cpSync(join(repository, 'e2e/fixtures/playwright/own-ensemble'), folder, { recursive: true });
+    const config = {
+      use: { launchOptions },
+      workers: 1,
+      reporter: 'json',
+      timeout: 120_000,
+      expect: { timeout: 60_000 },
+    };
+    writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
+    writeFileSync(join(folder, 'package.json'), JSON.stringify({ type }));
+    // Each failure costs a new worker, so these and the types are checked once, where modules are harder to load.
+    const isThorough = type === 'commonjs';
+    if (isThorough) {
+      writeFileSync(join(folder, 'own.spec.ts'), ownFixtures);
+      expect(typeErrors(folder, '--checkJs', 'own.spec.ts', 'report.spec.ts')).toBe('');
+    }
+    const { stdout } = spawnSync(process.execPath, ['node_modules/playwright/cli.js', 'test'], {
+      cwd: folder,
+      env: outsidePlaywright(),
+      encoding: 'utf8',
+    });
+    const results = (JSON.parse(stdout) as JSONReport).suites
+      .flatMap(({ specs }) => specs)
+      .map(({ title, tests }) => {
+        const { status, attachments, errors, stderr, annotations, steps = [] } = tests[0]!.results[0]!;
+        for (const warnings of status === 'passed' ? [stderr, annotations] : [])
+          expect(JSON.stringify(warnings).includes('Not tested: no holder'), title).toBe(title === 'early release');
+        expect(errors.length, title).toBeLessThan(2);
+        expect(errors[0]?.message.split('\n')[0] ?? '', title).not.toMatch(/is broken.{65}/);
+        return [
+          title,
+          [
+            status,
+            ...steps.map((step) => step.title),
+            ...attachments.map(({ name }) => name).filter((name) => name.startsWith('zootrope')),
           ],
-          'own verdict': ['passed', 'Fault: expire ana', 'Heal: expire ana'],
-        }),
+        ];
       });
-      rmSync(folder, { recursive: true });
-    },
-  );
+    expect(Object.fromEntries(results), stdout).toEqual({
+      'an editor whose session expired cannot save': ['passed', 'Fault: expire ana'],
+      ...(isThorough && {
+        'check broken after the last verdict': ['failed', 'zootrope-verdict', 'zootrope-figure', 'zootrope-run'],
+        'early release': ['passed'],
+        'nothing to write': ['passed'],
+        'unused path': ['failed', 'zootrope-verdict'],
+        'missed fault': ['failed', 'Fault: expire ana', 'zootrope-verdict'],
+        'failed assertion': ['failed', 'zootrope-verdict'],
+        'two charges from a page': [
+          'failed',
+          'Fault: the bank takes 200 ms',
+          'Heal: the bank takes 200 ms',
+          'zootrope-service-verdict',
+          'zootrope-service-run',
+        ],
+        'own verdict': ['passed', 'Fault: expire ana', 'Heal: expire ana'],
+      }),
+    });
+    rmSync(folder, { recursive: true });
+  });
+
+test.describe('the manual’s Playwright project', { tag: '@long' }, () => {
+  let folder = '';
+  test.beforeAll(async ({ launchOptions }) => {
+    const unpacked = installed();
+    folder = mkdtempSync(join(tmpdir(), 'zootrope-box-office-'));
+    cpSync(join(unpacked, 'node_modules/zootrope/docs/examples/playwright'), folder, { recursive: true });
+    rmSync(unpacked, { recursive: true });
+    const packages = [join(packed, readdirSync(packed)[0]!), `@playwright/test@${test.info().config.version}`];
+    execFileSync('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', ...packages], { cwd: folder });
+    await useFreePorts(folder, { launchOptions });
+  });
+  test.afterAll(() => rmSync(folder, { recursive: true }));
+
+  test('passes without warnings, with a backend for each worker', async () => {
+    const results = await runPlaywright(folder, ['seats', '--config', 'parallel.config.js']);
+    const clean = { status: 'passed', errors: [], annotations: [] };
+    expect(results).toMatchObject([clean, clean, clean]);
+    expect(new Set(results.map(({ parallelIndex }) => parallelIndex)).size).toBe(2);
+  });
+
+  test('fails only the test that finds its bug', async () => {
+    const results = await runPlaywright(folder, ['seats'], { BUG: '1' });
+    expect(results.map(({ status }) => status)).toEqual(['failed', 'passed', 'passed']);
+    const { errors, attachments } = results[0]!;
+    expect(errors.at(-1)!.message.replace(/\s+/g, ' ')).toContain('by shop after it had lost the lock');
+    expect(attachments.map(({ name }) => name)).toEqual(expect.arrayContaining(['zootrope-figure', 'zootrope-run']));
+  });
+
+  test('shares its backend between workers, whatever becomes of their tests', async () => {
+    cpSync(join(repository, 'e2e/fixtures/playwright/shared-ensemble'), folder, { recursive: true });
+    const results = await runPlaywright(folder, ['mishaps', '--workers', '2', '--fully-parallel']);
+    expect(results).toHaveLength(9);
+    for (const { title, status, errors } of results)
+      expect(status, `${title}: ${JSON.stringify(errors)}`).toBe(title.split(':')[0]);
+    expect(JSON.stringify(results)).toContain('EADDRINUSE; choose a free zooServiceOptions.port');
+  });
+});
 
 test('the manual’s Vitest example passes', { tag: '@long' }, () => {
   const folder = installed();

@@ -6,19 +6,36 @@
  */
 import { createRequire } from 'node:module';
 import type * as Playwright from 'playwright/test';
+import type { RequestList } from './calls/request-log.ts';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
 import { failsOrWarns, startService } from './calls/start-service.ts';
+import type { WithFunctions } from './calls/virtual/options.ts';
 import { testReport, type TestReport } from './report/test-report.ts';
-import { openEnsemble, type TestEnsemble, type TestEnsembleOptions, type TestVerdict } from './serve/start-ensemble.ts';
+import {
+  openEnsemble,
+  warnOfNotes,
+  type OpenEnsemble,
+  type TestReview,
+  type TestEnsemble,
+  type TestEnsembleOptions,
+  type TestVerdict,
+} from './serve/start-ensemble.ts';
 import type { TestFault } from './serve/trial/outcome.ts';
 import { missedFaults, notesOn } from './serve/trial/trial.ts';
+import { takeTurn, type TestTurn } from './serve/turns/take-turn.ts';
+import { PortError } from './wire/port-error.ts';
 import { writeErr } from './wire/terminal.ts';
 
 export interface ZooFixtures {
   /** The options of `startEnsemble`. Set them with `test.use`, or under `use` in the configuration. */
   zooOptions: TestEnsembleOptions;
-  /** This test's ensemble. A broken check that `verdict` hasn't reported fails the test. Unless it calls `verdict`, so does an unused path or a missed fault. */
+  /** This test's ensemble. A broken check that `verdict` hasn't reported fails the test. Unless it calls `verdict`, so does a mistyped check or a missed fault. */
   zoo: TestEnsemble;
+  /**
+   * The URL of the control port of `zootrope serve --control`, for an app that `webServer` starts. Tests then take turns
+   * with that ensemble, and each has its own faults and verdict. If it is unset or empty, each test starts an ensemble.
+   */
+  zooServer?: string | undefined;
 }
 
 export interface ZooServiceFixtures {
@@ -32,18 +49,40 @@ const playwright = loadPlaywright();
 
 export const expect: typeof Playwright.expect = playwright.expect;
 
-type Fixtures = ZooFixtures & ZooServiceFixtures;
+/** `ZooServiceFixtures` lacks the later additions, so that a program's own implementations of it still compile. */
+type Fixtures = ZooFixtures & {
+  /** The text and options of `startService`. */
+  zooServiceOptions: (WithFunctions<TestServiceOptions> & { text: string }) | undefined;
+  zooService: RequestList;
+} & Pick<ZooServiceFixtures, 'zooService'>;
 
 interface InternalFixtures {
+  _zooTurn: TestTurn | undefined;
   _zooReport: TestReport;
+  _zooShared: TestEnsemble | undefined;
 }
 
 export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwright.test.extend<
   Fixtures & InternalFixtures
 >({
+  zooServer: [undefined, { option: true }],
+  _zooTurn: [
+    async ({ zooServer }, use, testInfo) => {
+      if (zooServer === undefined || zooServer === '') return use(undefined);
+      const turn = await takeTurn(zooServer);
+      for (const name of turn.missing)
+        warn(testInfo, `${name} has not reconnected to ZooKeeper since the faults of the previous test`);
+      await use(turn);
+      await turn.end(testInfo.status === 'passed' || testInfo.status === 'skipped');
+    },
+    // Every test and hook may use the backend, so all of them queue, without using up their timeouts.
+    // Playwright's types omit the value of `auto` that includes `beforeAll` and `afterAll`.
+    { auto: 'all-hooks-included' as unknown as true, box: true, timeout: 0 },
+  ],
+  // A page opens and closes within the turn, even if somebody else's automatic fixture asks for it first.
+  context: [({ _zooTurn, context }, use) => use(context), { scope: 'test', box: true }],
   _zooReport: [
-    // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
-    async ({}, use, testInfo) => {
+    async ({ _zooTurn }, use, testInfo) => {
       const report = testReport(testInfo);
       await use(report);
       await report.attach();
@@ -52,34 +91,26 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     { box: true, timeout: 60_000 },
   ],
   zooOptions: [{}, { option: true }],
-  zoo: async ({ zooOptions, _zooReport }, use, testInfo) => {
-    const { zoo, draw } = await openEnsemble(zooOptions);
-    let lastSeen: TestVerdict | undefined;
-    await use({
-      ...zoo,
-      fault: faultsAsSteps(zoo.fault),
-      async verdict() {
-        lastSeen = await zoo.verdict();
-        return structuredClone(lastSeen);
-      },
-    });
-    await zoo.close();
-    if (testInfo.status === 'skipped') return;
-    const verdict = await zoo.verdict();
-    const failsTest = hasUnseenFailure(verdict, lastSeen);
-    const [hasPassed, { claims }] = [testInfo.status === 'passed', verdict];
-    const isUntested = hasPassed && !failsTest && !lastSeen && claims.some((claim) => claim.verdict === 'unknown');
-    if (isUntested) writeErr(`zootrope: “${testInfo.title}” passes, but its check proves nothing. ${verdict.why}\n`);
-    for (const description of isUntested ? [verdict.why] : notesOn(hasPassed ? { claims } : verdict))
-      testInfo.annotations.push({ type: 'zootrope', description });
-    _zooReport.addZoo({ verdict, failsTest, draw });
+  // A shared ensemble's checks also apply to tests that don't ask for `zoo`.
+  _zooShared: [
+    async ({ _zooTurn, zooOptions, _zooReport }, use, testInfo) => {
+      if (!_zooTurn) return use(undefined);
+      const verdict = await useAndJudge(await _zooTurn.open(zooOptions), use, testInfo, _zooReport);
+      if (verdict) warnOfNotes(verdict);
+    },
+    { auto: true, box: true, timeout: 60_000 },
+  ],
+  zoo: async ({ zooOptions, _zooShared, _zooReport }, use, testInfo) => {
+    if (_zooShared) return use(_zooShared);
+    const ensemble = await openEnsemble(zooOptions).catch(adviseOnPort('zooOptions', false));
+    await useAndJudge(ensemble, use, testInfo, _zooReport);
   },
   zooServiceOptions: [undefined, { option: true }],
-  zooService: async ({ zooServiceOptions, _zooReport }, use, testInfo) => {
+  zooService: async ({ zooServiceOptions, _zooTurn, _zooReport }, use, testInfo) => {
     if (zooServiceOptions?.text === undefined)
       throw new Error("zooService needs a text: test.use({ zooServiceOptions: { text: 'shop pays the bank' } })");
     const { text, ...options } = zooServiceOptions;
-    const service = await startService(text, options);
+    const service = await startService(text, options).catch(adviseOnPort('zooServiceOptions', _zooTurn !== undefined));
     let seenStatus: string | undefined;
     await use({
       ...service,
@@ -98,9 +129,57 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
   },
 });
 
-function hasUnseenFailure({ claims, faults }: TestVerdict, lastSeen: TestVerdict | undefined): boolean {
+/** Runs the test. @returns its verdict, unless it was skipped. @throws if that fails the test. */
+async function useAndJudge(
+  { zoo, review, draw }: OpenEnsemble,
+  use: (zoo: TestEnsemble) => Promise<void>,
+  testInfo: Playwright.TestInfo,
+  report: TestReport,
+): Promise<TestVerdict | undefined> {
+  let lastSeen: TestVerdict | undefined;
+  await use({
+    ...zoo,
+    fault: faultsAsSteps(zoo.fault),
+    async verdict() {
+      lastSeen = await zoo.verdict();
+      return structuredClone(lastSeen);
+    },
+  });
+  await zoo.close();
+  if (testInfo.status === 'skipped') return undefined;
+  const { verdict, coverage } = await review();
+  const failsTest = hasUnseenFailure({ verdict, coverage }, lastSeen);
+  const hasPassed = testInfo.status === 'passed';
+  if (hasPassed && !failsTest && !lastSeen && coverage === 'doubtful')
+    warn(testInfo, verdict.why, `“${testInfo.title}” passes, but its check proves nothing. `);
+  else
+    for (const description of notesOn(hasPassed ? { claims: verdict.claims } : verdict))
+      testInfo.annotations.push({ type: 'zootrope', description });
+  report.addZoo({ verdict, failsTest, draw });
+  return verdict;
+}
+
+function warn(testInfo: Playwright.TestInfo, description: string, lead = ''): void {
+  writeErr(`zootrope: ${lead}${description}\n`);
+  testInfo.annotations.push({ type: 'zootrope', description });
+}
+
+function adviseOnPort(option: string, takesTurns: boolean): (error: unknown) => never {
+  const advice = takesTurns
+    ? `choose a free ${option}.port, and a different one for each zooServer`
+    : `if workers share ${option}.port, set zooServer so that they take turns, or run with --workers 1`;
+  return (error) => {
+    if (error instanceof PortError && error.code === 'EADDRINUSE') throw new Error(`${error.message}; ${advice}`);
+    throw error;
+  };
+}
+
+function hasUnseenFailure(
+  { verdict: { claims, faults }, coverage }: TestReview,
+  lastSeen: TestVerdict | undefined,
+): boolean {
   if (claims.some(({ verdict }, at) => verdict === 'broken' && lastSeen?.claims[at]?.verdict !== 'broken')) return true;
-  return !lastSeen && (missedFaults(faults).length > 0 || claims.some(({ unused }) => unused));
+  return !lastSeen && (missedFaults(faults).length > 0 || coverage === 'missed');
 }
 
 /** Makes a fault and its healing steps of the report. A boxed step points at the test's line, not at this file. */

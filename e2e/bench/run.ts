@@ -18,6 +18,7 @@
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *   embeds   what each kind of <zootrope-figure> downloads, gzipped
  *   designs  a design's search, in runs a second and memory, and the CPU time to run and draw ten times the messages (12 times)
+ *   fixtures an empty Playwright test that shares a backend through zooServer, beside one that starts its own (no slower)
  *   overlaps only when named, since it takes 15 minutes: whether two clients hold one lock when links between three real
  *            servers fail, beside kazoo and Curator, and whether holders doubt when nothing fails
  *
@@ -32,6 +33,7 @@ import { benchCalls } from './calls.ts';
 import { benchDesigns } from './designs.ts';
 import { benchDrag } from './drag.ts';
 import { benchEmbeds } from './embeds.ts';
+import { benchFixtures } from './fixtures.ts';
 import { benchKernel } from './kernel.ts';
 import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
@@ -58,6 +60,7 @@ const benches = {
   calls: benchCalls,
   embeds: benchEmbeds,
   designs: benchDesigns,
+  fixtures: benchFixtures,
   overlaps: benchOverlaps,
 };
 type Bench = keyof typeof benches;

@@ -26,7 +26,8 @@ export async function serveCommand(operands: string[], options: Options): Promis
   const isTrial = [script, check, control, out].some((option) => option !== undefined);
   const trial = isTrial ? await startScriptedTrial(settings, options) : undefined;
   const { connectString, servers, stop } = trial ?? (await listening('port', () => serve(settings), settings.host));
-  const controller = trial && (await openControlPort(control, controlsOf(trial), stop, settings.host));
+  const controller =
+    trial && (await openControlPort(control, controlsOf(trial, whyNoTurns(options)), stop, settings.host));
   const told = whenToldToStop('fails');
   const { tickTimeMs } = settings;
   const about = { connectString, servers, tickTimeMs, pid: process.pid, control: controller?.url };
@@ -41,6 +42,17 @@ export async function serveCommand(operands: string[], options: Options): Promis
   } finally {
     await Promise.all([stop(), controller?.close()]);
   }
+}
+
+/** Under `zooServer`, each test has its own checks, faults and pictures, so these flags would be ignored. */
+function whyNoTurns(options: Options): string | undefined {
+  const instead = {
+    check: 'set zooOptions: { check }',
+    script: 'call zoo.fault() in each test',
+    out: 'see the attachments of a failed test',
+  };
+  const flag = (['check', 'script', 'out'] as const).find((name) => options[name] !== undefined);
+  return flag && `"zootrope serve --${flag}" doesn’t work with zooServer; remove --${flag}, and ${instead[flag]}`;
 }
 
 function startScriptedTrial(settings: ServeSettings, { script, check: claims = [] }: Options): Promise<Trial> {

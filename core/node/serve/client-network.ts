@@ -86,6 +86,8 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
       pass(connection, deliver);
       links.delete(connection);
     },
+    isConnected: (session: string): boolean =>
+      [...links.values()].some((link) => link.session === session && link.isEstablished && !link.isClosed),
     /** Holds back traffic in both directions, on new connections too. `release` delivers it in order. */
     hold: (session: string) => void held.set(session, held.get(session) ?? []),
     release(session: string): void {

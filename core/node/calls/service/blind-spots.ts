@@ -38,7 +38,10 @@ const unseenAttempts =
 export function blindSpots({ script, judged, run }: TextRun, observed: Observed): NonNullable<OwnCode['untested']> {
   const { calls, flaw } = observed;
   const blindness = observed.unseen.length > 0 ? unseenAttempts : undefined;
-  if (calls.length === 0) return [{ says: flaw ?? `No request reached the service. ${blindness ?? ''}`.trim() }];
+  // A bank that was down charged nobody, however many attempts it refused.
+  const isSettled = blindness !== undefined && script.expects.length > 0 && script.expects.every(countsCharges);
+  if (calls.length === 0 && !isSettled)
+    return [{ says: flaw ?? `No request reached the service. ${blindness ?? ''}`.trim() }];
   const charges = chargesOf(run!.trace);
   const orders = 'The bank can’t tell how many orders these calls are for. Add a line such as “expect 1 charge”.';
   if (script.expects.length === 0) {

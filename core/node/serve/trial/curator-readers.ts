@@ -53,6 +53,9 @@ export function curatorReaders() {
         return reader?.seemsToWait && !reader.hasCompany ? { ...znode, mayBeDowngrade: false } : znode;
       }),
     }),
+    forgetDeleted(): void {
+      for (const path of readers.keys()) if (!owners.has(path)) readers.delete(path);
+    },
     onChange(session: string, change: LoggedChange): void {
       if (change.type === 'created') add(session, change.path);
       else if (change.type === 'deleted') owners.delete(change.path);

@@ -46,6 +46,7 @@ export function faultPlan(cluster: Cluster, context: PlanContext) {
   const all: FaultStatus[] = [];
   const byStatus = new Map<FaultStatus, PlannedFault>();
   const waiting = new Set<PlannedFault>();
+  const stopped: PlannedFault[] = [];
 
   /** More than one means that `the lock` is ambiguous. */
   function locksOf({ lock }: ClientTrigger): readonly string[] {
@@ -116,8 +117,16 @@ export function faultPlan(cluster: Cluster, context: PlanContext) {
     stop(): void {
       for (const { timer } of byStatus.values()) clearTimeout(timer);
       waiting.clear();
+      stopped.push(...byStatus.values());
       byStatus.clear();
     },
+    /** After `stop`, ends the faults that are still in effect, for an ensemble that outlives its plan. */
+    endEffects: (): void => stopped.forEach(end),
+    /** Whether a fault has hit this session or a server. */
+    hasAffected: (session: string): boolean =>
+      [...byStatus.values(), ...stopped].some(
+        ({ status, sessions }) => status.atMs !== undefined && (sessions.length === 0 || sessions.includes(session)),
+      ),
   };
 }
 

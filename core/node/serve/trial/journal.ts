@@ -26,6 +26,7 @@ export function openJournal(nowMs: () => number, isBroken: () => boolean) {
       }
       events.push({ ...happening, atMs: nowMs() });
     },
+    clear: (): void => void (events = []),
     events: (): readonly TrialEvent[] => events,
   };
 }

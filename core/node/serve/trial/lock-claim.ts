@@ -3,6 +3,7 @@ import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
 import { isCuratorWriter } from '../../../incident/znode-paths.ts';
+import { checkCoverage, type CheckCoverage, type CheckPaths } from './check-coverage.ts';
 import type { CuratorReader } from './curator-readers.ts';
 import type { Journal } from './journal.ts';
 import { checkPattern, fillPattern, isAtOrBelow, matchPath, starsIn } from './path-pattern.ts';
@@ -18,6 +19,8 @@ export interface Violation {
   /** The session that held the lock. With `isOver`, the later holder whose write was overwritten. */
   holder: string;
   isOver: boolean;
+  /** Set if nobody held the lock, but the writer had lost it. `holder` is then the session that lost it. */
+  isAfterLoss?: true;
   /** Set if the writer did hold the lock, but one of these readers held it too after a downgrade. */
   readers?: readonly CuratorReader[];
 }
@@ -39,10 +42,24 @@ function unclearDowngrade(suspects: readonly Violation[], { nameOf }: Transactio
   );
 }
 
+interface ClaimContext {
+  observer: TransactionObserver;
+  journal: Journal;
+  /** All the checks of the run. */
+  checks: readonly CheckPaths[];
+  /** Whether tests take turns with the ensemble. A single backend has no rival, so any write after losing the lock counts. */
+  isShared: boolean;
+}
+
+interface GuardContext extends ClaimContext {
+  suspects: Violation[];
+  coverage: CheckCoverage;
+}
+
 export type LockClaim = ReturnType<typeof lockClaim>;
 
 /** @param claim such as `/report under /lock`. @throws {RangeError} if it has another form. */
-export function readClaim(claim: string): { path: string; lock: string } {
+export function readClaim(claim: string): CheckPaths {
   const [, path, lock] = /^(\/\S*) under (\/\S+)$/.exec(claim.trim()) ?? [];
   if (path === undefined || lock === undefined)
     throw new RangeError(`"${claim}" is not a claim; try "/report under /lock"`);
@@ -58,14 +75,17 @@ export function readClaim(claim: string): { path: string; lock: string } {
  * Checks mutual exclusion: no client writes at or below a path while another holds the lock, or overwrites what a later
  * holder wrote. Writes that ZooKeeper makes safe by itself are ignored: those that name the version they replace, and
  * those in one transaction with a check of the holder's znode.
- *
- * @throws {RangeError} if the text is not a claim.
  */
-export function lockClaim(claim: string, observer: TransactionObserver, journal: Journal) {
-  const { path, lock } = readClaim(claim);
+export function lockClaim(check: CheckPaths, context: ClaimContext) {
+  const { path, lock } = check;
+  const { observer, isShared } = context;
+  const coverage = checkCoverage(check, context.checks, observer);
   const suspects: Violation[] = [];
   /** One for each lock that fits the pattern. */
   const guards = new Map<string, LockGuard>();
+  const newGuard = (name: string, held: readonly Ephemeral[] = []): LockGuard =>
+    lockGuard(name, held, { ...context, suspects, coverage });
+  for (const name of observer.locksLike(lock)) guards.set(name, newGuard(name, observer.holdingsOf(name)));
 
   /** @returns the locks that a transaction may pass on, or needs. */
   function locksIn(txn: Txn): string[] {
@@ -96,14 +116,19 @@ export function lockClaim(claim: string, observer: TransactionObserver, journal:
       return confirmed(suspects);
     },
     lockNeededFor,
-    statement: `nobody writes ${path} while another client holds ${lock}, or over what a later holder wrote`,
+    gap: coverage.gap,
+    statement: `nobody writes ${path} ${isShared ? 'after losing the lock, ' : ''}while another client holds ${lock}, or over what a later holder wrote`,
     /** Call it with each transaction, after the observer has seen it. */
     onTransaction(proposal: Proposal): void {
       for (const name of new Set(locksIn(proposal.txn))) {
-        if (!guards.has(name)) guards.set(name, lockGuard(name, observer, journal, suspects));
+        if (!guards.has(name)) guards.set(name, newGuard(name));
         const changes = znodeChangesIn(proposal.txn).filter((change) => lockNeededFor(change.path) === name);
         guards.get(name)!.onTransaction(proposal, changes);
       }
+      const { session } = proposal.header;
+      const others = znodeChangesIn(proposal.txn).filter((change) => coverage.isUncheckedData(change));
+      if (others.length > 0 && [...guards.values()].some((guard) => guard.isHeldBy(session)))
+        for (const change of others) coverage.onWriteElsewhere(session, change.path);
     },
     finding(): Finding & { unused?: string; note?: string } {
       const violations = confirmed(suspects);
@@ -116,7 +141,8 @@ export function lockClaim(claim: string, observer: TransactionObserver, journal:
       const notes = [...[...guards.values()].map(({ use }) => use.note), unclearDowngrade(suspects, observer)];
       const [noted] = notes.flatMap((note) => (note ? { note } : []));
       if ([...guards.values()].some(({ use }) => use.isWrittenByHolder)) return { verdict: 'holds', ...noted };
-      const unused = unusedPath();
+      if (isShared && coverage.hasChangedHands() && !coverage.gap()) return { verdict: 'holds', ...noted };
+      const unused = isShared ? coverage.gap()?.unused : unusedPath();
       return { verdict: 'unknown', why: `no holder of ${lock} wrote ${path}`, ...(unused && { unused }), ...noted };
     },
   };
@@ -124,18 +150,25 @@ export function lockClaim(claim: string, observer: TransactionObserver, journal:
 
 type LockGuard = ReturnType<typeof lockGuard>;
 
-/** Judges the writes that need one lock, and adds to `suspects`. */
-function lockGuard(lock: string, observer: TransactionObserver, journal: Journal, suspects: Violation[]) {
-  const turns = lockTurns(lock, observer, journal);
+/** Judges the writes that need one lock, and adds to `suspects`. @param held the znodes of those who hold it already. */
+function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardContext) {
+  const { observer, suspects, coverage, isShared } = context;
+  const turns = lockTurns(lock, held, context);
   /** For each path, the last holder that wrote it, and that holder's turn. */
   const written = new Map<string, { holder: string; turn: number }>();
-  const use = { isHeld: false, isWritten: false, isWrittenByHolder: false, note: '' };
+  const use = { isHeld: held.length > 0, isWritten: false, isWrittenByHolder: false, note: '' };
 
   /** @returns the later holder whose write a change without the lock overwrites, if any. */
   function overwrittenBy(session: string, { type, path: at }: ChangeTxn) {
     const last = written.get(at);
     if (type !== 'setData' || !last || (turns.turnOf(session) ?? Infinity) >= last.turn) return undefined;
     return { holder: last.holder, isOver: true, path: at };
+  }
+
+  function afterLoss(session: string, changes: readonly ChangeTxn[]) {
+    const write = changes.find(({ type }) => type !== 'delete');
+    const holder = isShared ? turns.lostBy(session) : undefined;
+    return write && holder ? ({ holder, isOver: false, isAfterLoss: true, path: write.path } as const) : undefined;
   }
 
   function readersBeside({ path, session }: Ephemeral): CuratorReader[] {
@@ -146,6 +179,7 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
 
   return {
     use,
+    isHeldBy: (session: string): boolean => turns.holders().some((holder) => holder.session === session),
     /** @param changes those of the transaction that need this lock. */
     onTransaction(proposal: Proposal, changes: readonly ChangeTxn[]): void {
       const { txn, namesVersions } = proposal;
@@ -178,9 +212,11 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
         const [other] = before;
         const wrong = other
           ? { holder: other.session, isOver: false, path: changes[0]!.path }
-          : changes.map((change) => overwrittenBy(session, change)).find((found) => found);
+          : (changes.map((change) => overwrittenBy(session, change)).find((found) => found) ??
+            afterLoss(session, changes));
         if (wrong) suspects.push({ atMs, zxid, session, lock, ...wrong });
       }
+      if (!holder) for (const change of changes) coverage.onUnlockedWrite(session, lock, change);
       const update = changes.find(({ type }) => type === 'setData');
       const reason = namesVersions ? 'it named a version, though one read too late fences nothing' : 'nobody held it';
       if (!holder && use.isHeld && update)
@@ -188,12 +224,14 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
       for (const { type, path: at } of changes) if (type === 'delete') written.delete(at);
     },
     /** @returns who wrote, and why that was wrong. */
-    describe({ session, holder: holding, isOver, readers }: Violation): string {
+    describe({ session, holder: holding, isOver, isAfterLoss, readers }: Violation): string {
       const [who, holder] = [observer.nameOf(session), observer.nameOf(holding)];
       const during = who === holder ? 'while another session of that name held it' : `while ${holder} held it`;
       const how = isOver ? `over that of ${holder}, who had held it later` : during;
       const earlier = turns.likelyNameOf(session);
       const guess = earlier === undefined ? '' : ` (probably ${earlier}, on a new session)`;
+      const loss = observer.endOf(holding) === 'expired' ? 'its session expired' : 'its znode was deleted';
+      if (isAfterLoss) return `${who}${guess} after it had lost the lock (${loss})`;
       const cause = readers ? ' as a reader, after a downgrade that is unsafe before Curator 5.5' : '';
       return `${who}${guess} ${how}${cause}`;
     },
@@ -205,16 +243,25 @@ function checksIn(txn: Txn): string[] {
   return partsOf(txn).flatMap((part) => (part.type === 'check' ? [part.path] : []));
 }
 
-function lockTurns(lock: string, observer: TransactionObserver, journal: Journal) {
+function lockTurns(lock: string, held: readonly Ephemeral[], { observer, journal, coverage }: GuardContext) {
   const turns = new Map<string, number>();
   /** Sessions that were opened after a holder's session expired, with that holder's turn. */
   const reconnected = new Map<string, number>();
-  let holders: readonly Ephemeral[] = [];
+  let holders = held;
   let turn = 0;
   let lostTurn: number | undefined;
   /** For each holder's session that expired, how many sessions had been opened by then. */
   const lost = new Map<string, number>();
+  /** The holders that did not give the lock up themselves. */
+  const ousted = new Set<string>();
 
+  function acquire({ session }: Ephemeral): void {
+    turns.set(session, ++turn);
+    coverage.onHeld(lock, session);
+    journal.add({ type: 'acquired', session, path: lock });
+  }
+
+  held.forEach(acquire);
   return {
     /** Call it with each transaction, after the observer has seen it. */
     onTransaction({ header: { session }, txn, asker }: Proposal): void {
@@ -223,12 +270,15 @@ function lockTurns(lock: string, observer: TransactionObserver, journal: Journal
       if (!['create', 'delete', 'closeSession', 'multi'].includes(txn.type)) return;
       const before = holders;
       holders = observer.holdingsOf(lock);
-      for (const { path, session: holder } of holders) {
-        if (before.some((ephemeral) => ephemeral.path === path)) continue;
-        turns.set(holder, ++turn);
-        journal.add({ type: 'acquired', session: holder, path: lock });
-      }
+      const arrived = holders.filter(({ path }) => !before.some((ephemeral) => ephemeral.path === path));
+      const left = before.filter(({ path }) => !holders.some((ephemeral) => ephemeral.path === path));
+      arrived.forEach(acquire);
+      if (arrived.length + left.length > 0) coverage.onHandover();
       const hasExpired = txn.type === 'closeSession' && !asker;
+      for (const holder of left.filter((ephemeral) => hasExpired || ephemeral.session !== session)) {
+        ousted.add(holder.session);
+        observer.lostLocks.add(lock);
+      }
       if (!hasExpired || !before.some((ephemeral) => ephemeral.session === session)) return;
       lostTurn = turns.get(session);
       lost.set(session, observer.sessions().length);
@@ -242,6 +292,12 @@ function lockTurns(lock: string, observer: TransactionObserver, journal: Journal
       if (only === undefined || others.length > 0 || isNamed(session) || !isNamed(only)) return undefined;
       return sessionOf(nameOf(only)) === only ? nameOf(only) : undefined;
     },
+    /** @returns the session in which this client lost the lock, if it has. */
+    lostBy: (session: string): string | undefined =>
+      [...ousted].findLast(
+        (holder) =>
+          observer.nameOf(holder) === observer.nameOf(session) || observer.successorsOf(holder).includes(session),
+      ),
     /** The znodes of the current holders. */
     holders: () => holders,
     /**

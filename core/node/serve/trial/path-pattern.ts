@@ -1,4 +1,5 @@
 /** Paths in checks and triggers, where a `*` stands for any text within one name: `/orders/*`, `/locks/order-*`. */
+import { editDistance } from '../../../text/did-you-mean.ts';
 
 export interface PathMatch {
   /** The znode that the pattern names: the path itself, or one of its ancestors. */
@@ -43,6 +44,25 @@ export function isAtOrBelow(path: string, pattern: string): boolean {
 
 export function fitsPattern(path: string, pattern: string): boolean {
   return matchPath(pattern, path)?.root === path;
+}
+
+/** Whether a path would fit the pattern, or be the parent of its items, but for one typo or a chroot. */
+export function isNearMiss(path: string, pattern: string): boolean {
+  const wanted = pattern.split('/').slice(1);
+  const names = path.split('/').slice(1);
+  if (names.some((_, at) => at > 0 && fitsPattern(`/${names.slice(at).join('/')}`, pattern))) return true;
+  if (wanted.slice(names.length).some((name) => starsIn(name) === 0)) return false;
+  const [typo, ...others] = wanted.flatMap((name, at) =>
+    at >= names.length || fitsPattern(`/${names[at]}`, `/${name}`) ? [] : { name, used: names[at]! },
+  );
+  if (!typo || others.length > 0) return false;
+  const [prefix = '', suffix] = typo.name.split('*');
+  const meant = suffix === undefined ? [typo.used] : [-1, 0, 1].map((more) => typo.used.slice(0, prefix.length + more));
+  // Names that differ in a number, or are very short, are usually different things.
+  const letters = (name: string): string => name.replace(/\d/g, '');
+  const isTypo = (name: string): boolean =>
+    Math.abs(name.length - prefix.length) <= 1 && editDistance(letters(name), letters(prefix)) === 1;
+  return prefix.length >= 3 && meant.some(isTypo);
 }
 
 /** Replaces the stars in order, as far as there are items. */

@@ -12,28 +12,24 @@ import type { SessionTimeouts } from '../client-network.ts';
 import { clientRoster } from './client-roster.ts';
 import { curatorReaders } from './curator-readers.ts';
 import type { Journal } from './journal.ts';
+import { pathHistory, recentPaths } from './path-history.ts';
 import { fitsPattern, starsIn } from './path-pattern.ts';
 
 /** Learns from an ensemble's transactions who its clients are, and which of them holds which lock. */
 export type TransactionObserver = ReturnType<typeof transactionObserver>;
 
 export function transactionObserver(journal: Journal, isCutOff: (server: string) => boolean) {
-  const log = new EphemeralTracker({ path: () => true, data: true, most: 1000 });
+  let log = newTracker();
+  let inheritedLocks: readonly string[] = [];
+  const paths = pathHistory();
+  const refused = new Set<string>();
   const roster = clientRoster();
   const readers = curatorReaders();
   const timeouts = new Map<string, SessionTimeouts>();
   const lastServers = new Map<string, string>();
   const cutOffServers = new Map<string, string>();
 
-  const incidents = () => incidentsIn(log.queues());
-
-  /** Limitation: looks at the path of every queue, so a run with thousands of locks slows down. */
-  function incidentAt(lock: string): Incident | undefined {
-    // A lock of one znode is in its parent's queue, and a semaphore has several queues.
-    const parent = parentOf(lock);
-    const near = log.queues((path) => path === parent || path.startsWith(lock));
-    return incidentsIn(near).find(({ path }) => path === lock);
-  }
+  const { incidentAt, ...locks } = lockQueries(() => log);
 
   function end(session: string, how: 'closed' | 'expired'): void {
     const server = lastServers.get(session);
@@ -42,17 +38,28 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
     journal.add({ type: how, session });
   }
 
-  /** The znodes of a lock's holders. */
-  function holdingsOf(lock: string): Ephemeral[] {
-    const held = incidentAt(lock)?.holdings ?? [];
-    return held.filter(({ toMs }) => toMs === Infinity).map(({ ephemeral }) => ephemeral);
-  }
-
   return {
     ...roster,
+    ...locks,
+    paths,
+    /** The checked locks that a holder has lost, in this test or an earlier one. */
+    lostLocks: recentPaths(),
+    /** The locks that were already held when the current test began. */
+    inheritedLocks: (): readonly string[] => inheritedLocks,
+    /** Begins a new test: keeps only the sessions and ephemerals that still exist. */
+    restart(nowMs: number): void {
+      for (const session of roster.sessions().filter(roster.endOf))
+        for (const table of [timeouts, lastServers, cutOffServers, refused]) table.delete(session);
+      roster.forgetEnded();
+      readers.forgetDeleted();
+      log = withoutHistory(log, timeouts, nowMs);
+      inheritedLocks = locks.heldLocks();
+    },
+    knowsOfExpiry: (session: string): boolean => refused.has(session),
     onRequest(session: string, request: Request): void {
       const name = announcedName(request);
       if (name !== undefined) roster.announce(session, name);
+      else paths.onRequest(request);
       readers.onRequest(session, request);
     },
     /** A real ensemble's transactions can't be seen, so its clients' requests stand in for them. */
@@ -74,11 +81,14 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
         journal.add({ type: 'connected', session, server });
       } else if (timeouts.has(session)) {
         roster.end(session, roster.endOf(session) ?? 'expired');
+        refused.add(session);
         journal.add({ type: 'refused', session });
       }
     },
     onDisconnected(session: string): void {
-      if (roster.endOf(session) === undefined) journal.add({ type: 'disconnected', session });
+      if (roster.endOf(session) !== undefined || !timeouts.has(session)) return;
+      roster.depart(session);
+      journal.add({ type: 'disconnected', session });
     },
     add({ header: { zxid, timeMs: atMs, session }, txn, asker }: Proposal): void {
       if (txn.type === 'createSession') roster.open(session);
@@ -95,6 +105,37 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
     timeoutsOf: (session: string) => timeouts.get(session),
     /** A session's server, if that was cut off from the others when the session expired. */
     cutOffServerOf: (session: string) => cutOffServers.get(session),
+    possibleDowngrades: (lock: string) => readers.possibleDowngrades(incidentAt(lock)?.queue.ephemerals ?? []),
+    queues: () => log.queues().map(readers.withKnownWaiters),
+  };
+}
+
+function lockQueries(log: () => EphemeralTracker) {
+  const incidents = () => incidentsIn(log().queues());
+
+  /** Limitation: looks at the path of every queue, so a run with thousands of locks slows down. */
+  function incidentAt(lock: string): Incident | undefined {
+    // A lock of one znode is in its parent's queue, and a semaphore has several queues.
+    const parent = parentOf(lock);
+    const near = log().queues((path) => path === parent || path.startsWith(lock));
+    return incidentsIn(near).find(({ path }) => path === lock);
+  }
+
+  /** The znodes of a lock's holders. */
+  function holdingsOf(lock: string): Ephemeral[] {
+    const held = incidentAt(lock)?.holdings ?? [];
+    return held.filter(({ toMs }) => toMs === Infinity).map(({ ephemeral }) => ephemeral);
+  }
+
+  function heldLocks(): string[] {
+    return incidents()
+      .filter(({ purpose, holdings }) => purpose !== 'list' && holdings.some(({ toMs }) => toMs === Infinity))
+      .map(({ path }) => path);
+  }
+
+  return {
+    incidentAt,
+    heldLocks,
     /** The session that has waited longest for a lock. */
     nextInLine: (lock: string) =>
       incidentAt(lock)?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)
@@ -107,9 +148,27 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
         : incidents().flatMap(({ path }) => (fitsPattern(path, pattern) ? [path] : [])),
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
-    possibleDowngrades: (lock: string) => readers.possibleDowngrades(incidentAt(lock)?.queue.ephemerals ?? []),
-    queues: () => log.queues().map(readers.withKnownWaiters),
   };
+}
+
+function newTracker(): EphemeralTracker {
+  return new EphemeralTracker({ path: () => true, data: true, most: 1000 });
+}
+
+/** @returns a tracker of the ephemerals that still exist, as if they had been created at `atMs`. */
+function withoutHistory(
+  log: EphemeralTracker,
+  timeouts: ReadonlyMap<string, SessionTimeouts>,
+  atMs: number,
+): EphemeralTracker {
+  const ephemerals = log
+    .queues()
+    .flatMap((queue) => queue.ephemerals.filter(({ toMs }) => toMs === undefined))
+    .map(({ path, session, token, data = null }) => ({ path, owner: session, czxid: token, ctimeMs: atMs, data }));
+  const sessions = new Map([...timeouts].map(([session, { grantedMs }]) => [session, grantedMs]));
+  const fresh = newTracker();
+  fresh.addSnapshot({ zxid: Infinity, sessions, ephemerals });
+  return fresh;
 }
 
 export function partsOf(txn: Txn): readonly Txn[] {

@@ -1,9 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { formatDuration } from '../../../text/duration.ts';
 import { type Cluster, type ServeObserver, serve, type ServeSettings, type Serving } from '../serve.ts';
+import type { CheckPaths } from './check-coverage.ts';
 import { faultPlan, type FaultPlan } from './fault-plan.ts';
 import { openJournal, type Journal } from './journal.ts';
-import { lockClaim, type LockClaim } from './lock-claim.ts';
+import { lockClaim, readClaim, type LockClaim } from './lock-claim.ts';
 import { shortened, type ServedFault } from './fault-script.ts';
 import type { FaultStatus, TrialDetails } from './outcome.ts';
 import { transactionObserver, type TransactionObserver } from './transaction-observer.ts';
@@ -16,6 +17,11 @@ export type Trial<Servers extends Cluster = Serving> = Servers & {
   journal: Journal;
   /** In milliseconds since 1970. */
   nowMs: () => number;
+  /**
+   * Ends the faults, and begins a new trial with the same sessions and znodes. Stopping that one leaves the servers running.
+   * @throws {RangeError} for an invalid claim.
+   */
+  restart: (claims: readonly string[]) => Trial<Servers>;
 };
 
 /** A free port, and sessions of 0.4 to 4 s whatever clients ask for, so that they expire quickly. */
@@ -50,7 +56,9 @@ export async function startTrialOn<Servers extends Cluster>(
   const nowMs = (): number => serving?.ensemble?.dateMs() ?? Date.now();
   const journal = openJournal(nowMs, (): boolean => claims.some(({ violations }) => violations.length > 0));
   const observer = transactionObserver(journal, (server): boolean => serving?.ensemble?.isCutOff(server) ?? false);
-  const claims = texts.map((text) => lockClaim(text, observer, journal));
+  const claimsOf = (checks: readonly CheckPaths[], isShared: boolean): LockClaim[] =>
+    checks.map((check) => lockClaim(check, { observer, journal, checks, isShared }));
+  let claims = claimsOf(texts.map(readClaim), false);
   serving = await start({
     onRequest(session, request) {
       observer.onRequest(session, request);
@@ -69,15 +77,33 @@ export async function startTrialOn<Servers extends Cluster>(
       applied?.(proposal);
     },
   });
-  const checkedLocks = [...new Set(claims.map(({ lock }) => lock))];
-  const plan = faultPlan(serving, { observer, journal, nowMs, checkedLocks, needsLiveTargets });
-  listener = plan;
-  plan.add(...faults);
-  const stop = () => {
-    plan.stop();
-    return serving.stop();
+  const begin = (needsLiveTargets: boolean, onStop: () => Promise<void>): Trial<Servers> => {
+    const checkedLocks = [...new Set(claims.map(({ lock }) => lock))];
+    const plan = faultPlan(serving, { observer, journal, nowMs, checkedLocks, needsLiveTargets });
+    listener = plan;
+    const stop = (): Promise<void> => {
+      listener!.stop();
+      return onStop();
+    };
+    return { ...serving, plan, claims, observer, journal, nowMs, stop, restart };
   };
-  return { ...serving, plan, claims, observer, journal, nowMs, stop };
+
+  function restart(next: readonly string[]): Trial<Servers> {
+    const checks = next.map(readClaim);
+    listener!.stop();
+    listener!.endEffects();
+    journal.clear();
+    observer.restart(nowMs());
+    claims = claimsOf(checks, true);
+    return begin(true, () => {
+      claims = [];
+      return Promise.resolve();
+    });
+  }
+
+  const trial = begin(needsLiveTargets, () => serving.stop());
+  trial.plan.add(...faults);
+  return trial;
 }
 
 /** Adds faults to a running trial. @returns the reason, if one was due at once and could not happen. */

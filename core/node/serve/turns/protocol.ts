@@ -1,0 +1,34 @@
+/**
+ * What `zootrope/playwright` and `zootrope serve --control` say to each other. It is private to one version of the package.
+ *
+ *   POST /turns           answers with its headers at once, and with a `TurnGrant` on one line when the turn begins
+ *   POST /turns/ID/CALL   takes the argument of one of the `TurnCalls` as `{ value }`, and returns its result in the same form
+ *
+ * A turn lasts as long as the first connection, so it ends even if its worker is killed.
+ */
+import type { TestReview, TestVerdict } from '../start-ensemble.ts';
+import type { TestContext, TrialReport } from '../trial/test-context.ts';
+
+export const turnsPath = '/turns';
+export const versionHeader = 'zootrope-version';
+
+export interface TurnGrant {
+  id: string;
+  connectString: string;
+  /** The clients that did not come back after the previous turn's faults. */
+  missing: string[];
+}
+
+export interface TurnCalls {
+  /** Starts to judge. */
+  open(checks: readonly string[]): void;
+  /** @returns the number that `heal` takes. */
+  fault(text: string): Promise<number>;
+  heal(fault: number): Promise<void>;
+  verdict(): Promise<TestVerdict>;
+  close(): Promise<void>;
+  review(): Promise<TestReview>;
+  draw(context: TestContext): Promise<TrialReport>;
+  /** Says that the test has passed, and so its worker lives on. */
+  passed(): void;
+}
