@@ -4,7 +4,8 @@ import { faultRecordsOf } from '../facts/faults.ts';
 import { grantsOf } from '../facts/holdings.ts';
 import { hiddenExpiriesOf, unobservedIn } from '../facts/observed.ts';
 import { expiriesOf, sessionsOf } from '../facts/sessions.ts';
-import { endMsOf, isComplete, stepsInto } from '../facts/steps.ts';
+import { endMsOf, isComplete, stepsInto, stepsWith } from '../facts/steps.ts';
+import { seesZnodes } from '../facts/znodes.ts';
 import { counted } from '../text/count.ts';
 import { formatDuration } from '../text/duration.ts';
 import type { Trace } from '../trace/record.ts';
@@ -46,7 +47,7 @@ export function compareRuns(claims: Comparison['claims'], simulated: ComparedRun
   const says = [describeVerdicts(claims.length, differing, untested), describeEvents(events, isStopped)]
     .filter(Boolean)
     .join(' ');
-  const reasons = [otherTimeout, otherTick, otherOrder, blindSpot].flatMap(
+  const reasons = [otherTimeout, otherTick, otherBackoff, otherOrder, blindSpot].flatMap(
     (find) => find(simulated.trace, real.trace) ?? [],
   );
   if (reasons.length === 0 && (differing > 0 || events.some(isUnpaired)))
@@ -104,7 +105,7 @@ const sameTimeMs = 100;
 
 function otherTick(simulated: Trace, real: Trace): string | undefined {
   const isForced = faultRecordsOf(real).every(({ fault }) => fault.type === 'expire');
-  if (isForced || !isComplete(real) || otherTimeout(simulated, real)) return undefined;
+  if (isForced || !isComplete(real) || otherTimeout(simulated, real) || blindSpot(simulated, real)) return undefined;
   const expected = expiriesOf(simulated);
   const seen = expiriesOf(real);
   const isOnTime = expected.every(
@@ -113,6 +114,16 @@ function otherTick(simulated: Trace, real: Trace): string | undefined {
   if (isOnTime && Math.max(seen.length, stepsInto(real, 'session', 'expired').length) <= expected.length)
     return undefined;
   return 'A session expires on the server’s first tick after its timeout, and real ticks fall at other moments than simulated ones.';
+}
+
+const sameReturnMs = 1000;
+
+function otherBackoff(simulated: Trace, real: Trace): string | undefined {
+  const backMs = (trace: Trace) => stepsWith(trace, 'connected', 'session').at(-1)?.atMs ?? 0;
+  const hasRetried = stepsInto(real, 'session', 'suspended').length > 0 && isComplete(real);
+  return hasRetried && Math.abs(backMs(simulated) - backMs(real)) > sameReturnMs
+    ? 'A client reconnected at another time. It waits a random time between its attempts.'
+    : undefined;
 }
 
 function otherOrder(simulated: Trace, real: Trace): string | undefined {
@@ -128,7 +139,7 @@ function blindSpot(simulated: Trace, real: Trace): string | undefined {
   if (unobservedIn(real)?.why === 'unsupported')
     return 'The server has no recursive watches, which came with ZooKeeper 3.6, so only what the clients saw is known.';
   const isMissed = hiddenExpiriesOf(real).some(({ who }) => expiriesOf(simulated).some((expiry) => expiry.who === who));
-  return isMissed && isComplete(real)
-    ? 'A session may have expired unseen: only the server’s log has every expiry.'
+  return isMissed && isComplete(real) && seesZnodes(real)
+    ? 'A session without znodes may have expired unseen. The server’s log has every expiry.'
     : undefined;
 }

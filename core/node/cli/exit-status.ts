@@ -69,6 +69,9 @@ function reportError(thrown: unknown): void {
   }
 }
 
+/** One Ctrl-C can arrive twice within this time: from the terminal, and passed on by npm. */
+const echoMs = 250;
+
 export interface Interruption {
   signal: AbortSignal;
   /** Gives the signals their default effect again. */
@@ -86,10 +89,11 @@ export function catchInterruption(repeated: 'kills' | 'is ignored' = 'kills'): I
   const interrupt = (signal: NodeJS.Signals) => {
     interruptedBy ??= signal;
     stop.abort();
+    if (repeated === 'kills') setTimeout(() => process.off(signal, interrupt), echoMs).unref();
   };
   const onClosed = () => interrupt('SIGPIPE');
   if (interruptedBy) stop.abort();
-  for (const signal of signals) process[repeated === 'kills' ? 'once' : 'on'](signal, interrupt);
+  for (const signal of signals) process.on(signal, interrupt);
   process.stdout.on('error', onClosed);
   return {
     signal: stop.signal,

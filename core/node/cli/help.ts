@@ -57,7 +57,9 @@ Given a design in JavaScript, prints its run and its console.log lines, and chec
   --on sim             in simulation, in virtual time (the default)
   --on HOST[:PORT][,…][/PATH]
                        on a real ZooKeeper ensemble, port 2181 unless given: real sessions, locks and HTTP calls, in real time.
-                       The run creates its znodes below PATH, and PATH itself if it is missing.
+                       The result is shown beside the simulation's; with --json, in "comparison". A text or a design stays
+                       below a new znode, PATH/zootrope-ID, so the paths that it names are safe. A lesson creates its znodes
+                       below PATH. Faults can hit only the run's own clients. See docs/real-zookeeper.md
   --auth SCHEME:CREDENTIAL
                        credentials for the ensemble, such as digest:USER:PASSWORD. Prefer $ZOOTROPE_AUTH, which
                        other users of this machine cannot read
@@ -73,12 +75,13 @@ Given a design in JavaScript, prints its run and its console.log lines, and chec
 On an ensemble, the run closes its sessions and deletes the znodes it created when it ends, even after a failure or Ctrl-C
 (which keeps the trace so far). It leaves znodes that existed before, and reports those that another client has used. If the
 run is killed or loses the ensemble, its ephemerals are deleted when their sessions expire, but persistent znodes such as
-/report-lock stay.
+/zootrope-ID or a lesson's /report-lock stay.
 
 Examples:
   zootrope run timing-not-load/lock --seed 1
   zootrope run timing-not-load/lock --set callers=10 --set serviceMs=200 --on 127.0.0.1:2181 --out lock.ndjson
-  zootrope run late-write.txt`,
+  zootrope run late-write.txt
+  zootrope run late-write.txt --on 127.0.0.1:2181`,
   break: `zootrope break LESSON[/VARIANT] [options]
 zootrope break FILE.txt [--another] [--json]
 zootrope break DESIGN.js [--out FILE] [--json]

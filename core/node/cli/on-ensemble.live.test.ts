@@ -68,7 +68,7 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
       const { child, done } = startZootrope('run', lock, ...long, '--on', server + home, '--out', out);
       await isContended();
       child.kill(signal);
-      expect(await done).toMatchObject({ exit: 1, stderr: '' });
+      expect(await done).toMatchObject({ exit: { SIGINT: 130, SIGTERM: 143 }[signal], stderr: '' });
       expect(await below()).toEqual([]);
       expect(readFileSync(out, 'utf8')).toMatch(/"kind":"end","cause":null,"why":"stopped"}\n$/);
     },
@@ -168,7 +168,7 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
           'cret',
         );
         child.kill('SIGINT');
-        expect(await done).toMatchObject({ exit: 1, stderr: '' });
+        expect(await done).toMatchObject({ exit: 130, stderr: '' });
         expect(readFileSync(out, 'utf8')).not.toMatch(/cret|"auth"/);
         expect(await below()).toEqual([]);
       },

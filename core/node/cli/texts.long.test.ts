@@ -138,10 +138,7 @@ describe('a file that is not text gets a one-line error', () => {
     [['run', 'missing.txt'], 'cannot read missing.txt: there is no such file'],
     [['run', 'docs'], 'cannot read docs: it is a folder'],
     [['run', 'docs/sentences.md'], 'docs/sentences.md is a page with sentences in it: use zootrope check docs/'],
-    [
-      ['run', 'LICENSE', '--on', 'localhost'],
-      '--on applies only to lessons; a text is always simulated, as it is written',
-    ],
+    [['run', 'LICENSE', '--full-size'], '--full-size applies only to lessons; a text runs as it is written'],
     [['run', 'LICENSE', '--set', 'callers=2'], '--set applies only to lessons; in a text, write it as a sentence'],
     [['check', 'README.md', '--seeds', 'many'], '--seeds takes a number of runs from 1 to 1000, not "many"'],
     [['check', 'README.md', 'run.ndjson'], 'or pages: zootrope check docs/*.md; run.ndjson is not a page'],

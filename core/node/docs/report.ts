@@ -73,7 +73,9 @@ export function untestedLines(
 ): string[] {
   return untested
     .filter(({ line }) => !idle.some((fault) => fault.line === line))
-    .filter((entry) => !played.judged?.some(({ unknown }) => unknown === entry))
+    .filter(
+      (entry) => !played.judged?.some(({ unknown }) => unknown?.line === entry.line && unknown.code === entry.code),
+    )
     .map(({ line, says }) => `${file}:${line + firstLine - 1}: ${markOf('untested', color)} Not tested. ${says}`);
 }
 

@@ -16,7 +16,7 @@ test('on a real ensemble every claim holds, and its trace checks', needs(anyZooK
   ]);
   const run = await zootrope('run', 'timing-not-load/lock', ...small, '--on', zookeeper!, '--out', out, '--json');
   expect(run).toMatchObject({ exit: 0, stderr: '' });
-  expect(JSON.parse(run.stdout)).toMatchObject({ world: 'live' });
+  expect(JSON.parse(run.stdout)).toMatchObject({ world: 'live', comparison: { agrees: true } });
   expect(await zootrope('check', out)).toMatchObject({ exit: 0, stderr: '' });
   rmSync(folder, { recursive: true });
 });

@@ -66,13 +66,16 @@ export class Observer {
   /** Calls `admit` once every change that this event may tell a client of is recorded. Events keep their order. */
   catchUpBefore(event: ConnectionEvent, admit: () => void): void {
     const caughtUp = this.#mayBeNews(event) ? this.#catchUp() : undefined;
-    this.#admitted = this.#admitted.then(() => caughtUp).then(admit);
+    // The change may have set off a fault that ends a session.
+    this.#admitted = this.#admitted
+      .then(() => caughtUp)
+      .then(() => this.#recorded)
+      .then(admit);
   }
 
   /** A fault is ending a session. Clients wait meanwhile, or its owner could reconnect and take it back. */
   expiring(session: string, ended: Promise<boolean>): void {
     this.#record(ended, (wasOpen, atMs) => (wasOpen ? this.#tree.expired(session, atMs) : []));
-    this.#admitted = Promise.all([this.#admitted, this.#recorded]);
   }
 
   /** @returns the part of the run that it missed, if any. */
