@@ -6,6 +6,11 @@ import { deathOf } from './faults.ts';
 import { sessionsOf } from './sessions.ts';
 import { endMsOf, recordsOfKind } from './steps.ts';
 
+/** Whether it is a real run with an observer's records. */
+export function isObserved(trace: Trace): boolean {
+  return trace.header.vantage === 'client' && recordsOfKind(trace, 'znode').length > 0;
+}
+
 export function unobservedIn(trace: Trace): EndRecord['unobserved'] {
   return recordsOfKind(trace, 'end')[0]?.unobserved;
 }

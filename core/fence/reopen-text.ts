@@ -1,12 +1,13 @@
 import { parse, run, runParsed, type Simulate, type TextRun, withDirectHops } from '../language/index.ts';
 import { alteredTrace, reopenCalls } from '../language/own-code/play-calls.ts';
+import { judgeRealRun } from '../language/real-run.ts';
 import { UsageError } from '../text/usage-error.ts';
 import { writeRecord } from '../trace/ndjson.ts';
 import type { Trace } from '../trace/record.ts';
 
 /** Judges and draws the trace of a text. @throws {UsageError} */
 export function reopenText(trace: Trace, simulate?: Simulate): TextRun {
-  const { text = '', seed, ownCode } = trace.header;
+  const { text = '', seed, ownCode, world } = trace.header;
   if (ownCode) {
     const played = reopenCalls(trace);
     if (played) return played;
@@ -14,6 +15,7 @@ export function reopenText(trace: Trace, simulate?: Simulate): TextRun {
   }
   const [problem] = parse(text).diagnostics;
   if (problem) throw new UsageError(`line ${problem.line} of the text: ${problem.message}`);
+  if (world === 'live') return judgeRealRun(trace);
   // A simulated text's figure depends on more than its records, such as the faults that it planned.
   const written = ({ records }: Trace): string => records.map(writeRecord).join('');
   for (const again of readingsOf(text, seed, simulate))

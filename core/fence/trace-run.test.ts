@@ -3,8 +3,12 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { markupOf } from '../frame/figure/svg.ts';
-import { resolveRun, staticView } from '../node/views/index.ts';
+import { chainOf } from '../frame/narration/why.ts';
+import { stagedRunOfText } from '../language/stage.ts';
+import { mermaidOf, resolveRun, staticView } from '../node/views/index.ts';
+import { stageWithCauses } from '../stage/stage-of.ts';
 import { readTrace } from '../trace/ndjson.ts';
+import { reopenText } from './reopen-text.ts';
 
 function recorded(name: string) {
   const bytes = readFileSync(new URL(`fixtures/${name}.ndjson.gz`, import.meta.url));
@@ -38,4 +42,34 @@ test('only the lesson’s own simulation is introduced by its question', () => {
   expect(resolveRun({ lesson: 'two-holders', set: [['silenceMs', '18000']] }).lead).toBe(
     'Ana writes over Bo, at 20 s. Run with silenceMs=18000.',
   );
+});
+
+test('a real run of a text has its own verdict, and the timeout that the server granted', () => {
+  const { lead, trace, figure } = recorded('real-text');
+  const simulated = resolveRun({ text: trace.header.text! });
+  expect(simulated.lead).toMatch(/^Not true\./);
+  expect(lead).toMatch(/^Only by luck\./);
+  expect(figure.lanes.map(({ name }) => name)).toEqual(simulated.figure.lanes.map(({ name }) => name));
+  expect(wordsOf('real-text', 'timeline')).toContain('4 s timeout');
+  expect(mermaidOf(recorded('real-text'))).toContain('Recorded on a real ZooKeeper.');
+});
+
+test.each([
+  ['real-text', 'timeline', 'expired at 6.7 s'],
+  ['real-text', 'messages', 'unaware that it has lost the lock'],
+  ['real-election', 'messages', 'heartbeat (blocked)'],
+  ['real-election', 'messages', 'reconnect (delayed)'],
+  ['real-expire', 'messages', 'By force: Ana’s session expires, and it loses the lock'],
+])('%s as %s says “%s”', (name, view, words) => {
+  expect(wordsOf(name, view)).toContain(words);
+});
+
+test('the stage shows an expiry when the observer sees it, and “Why?” leads back through it', () => {
+  const { run, setup } = reopenText(recorded('real-text').trace);
+  const { stage, why } = stageWithCauses(stagedRunOfText({ run: run!, setup: setup! }));
+  const { sessions } = stage.boxes.find((box) => box.kind === 'zookeeper')!;
+  expect(sessions[0]).toMatchObject({ owner: 'ana', isExpired: true, to: { atMs: 6660.938 } });
+  const takeover = stage.steps.find(({ text }) => text.includes('both believe'))!;
+  const causes = chainOf(why, takeover.seq).links.map(({ caption }) => caption);
+  expect(causes.join(' ')).toMatch(/Ana freezes\. Ana’s session expires.* Bo is notified/);
 });

@@ -6,7 +6,9 @@ import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
 import { during, ground, type Look } from '../frame/figure/spans.ts';
 import { fieldOf, textOf } from '../trace/fields.ts';
-import { sessionRecordsOf, sessionsOf } from '../facts/sessions.ts';
+import { isObserved } from '../facts/observed.ts';
+import { sessionHistoryOf } from '../facts/session-history.ts';
+import { sessionsOf } from '../facts/sessions.ts';
 
 /** Who holds the lock. */
 export function lock(name: string): LaneOf {
@@ -96,10 +98,11 @@ const worthShowing = 0.5;
  */
 export function silencesOf(run: RunView, holdings: readonly Holding[]): Wedge[] {
   const holders = new Set(holdings.map(({ participant }) => participant));
+  const hasOnlyClients = run.trace.header.vantage === 'client' && !isObserved(run.trace);
   const byServer = new Map([...holders].map((participant) => [participant, seenByServer(run, participant)]));
   return holdings.flatMap((holding) => {
     const { participant, fromMs, toMs } = holding;
-    const counts = run.trace.header.vantage === 'client' ? seenByClient(run, holding) : byServer.get(participant)!;
+    const counts = hasOnlyClients ? seenByClient(run, holding) : byServer.get(participant)!;
     return counts
       .filter(({ fromMs: beginsMs, endsMs }) => endsMs > fromMs && beginsMs < toMs)
       .map(({ fromMs: beginsMs, endsMs, dueMs }): Wedge => {
@@ -124,7 +127,7 @@ export function seenByServer({ trace, endMs }: RunView, participant: string): (C
   const counts: (Countdown & { session: string })[] = [];
   /** By session, because a restarted process has a new one. */
   const lasts = new Map<string, Countdown>();
-  for (const record of sessionRecordsOf(trace, participant)) {
+  for (const record of sessionHistoryOf(trace, participant)) {
     const last = lasts.get(record.session);
     if (last) last.endsMs = record.atMs;
     if (last && record.change === 'expired') last.dueMs = record.atMs;

@@ -10,6 +10,7 @@ import { isServer } from '../scenario/faults.ts';
 import { operationOf, textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { RecordOf } from '../trace/record.ts';
+import { observedCause } from './observed-cause.ts';
 import type { RunNarration } from './steps.ts';
 import type { StageCast } from './steps/cast.ts';
 import type { Episode } from './steps/episodes.ts';
@@ -79,8 +80,8 @@ function causeFinder(cast: StageCast): (episode: Episode) => number | undefined 
   function causeOf(episode: Episode): number | undefined {
     const { first, received, sent } = episode;
     if (first.cause !== null) return first.cause;
-    if (first.kind === 'session') return waitStarts.get(first.session);
-    if (first.kind !== 'step') return received?.request?.sent.seq;
+    if (first.kind === 'session') return waitStarts.get(first.session) ?? observedCause(cast.run.trace, first);
+    if (first.kind !== 'step') return received?.request?.sent.seq ?? observedCause(cast.run.trace, first);
     // Heartbeats and the calls of a steady stream don't cause each other.
     const isPeriodic =
       cast.machineAt(first.actor) === 'arrivals' || sent.some(({ body }) => operationOf(body) === 'ping');

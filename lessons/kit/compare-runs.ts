@@ -2,12 +2,26 @@
 import { compareRuns, type Comparison, type KeyEvent } from '../../core/check/comparison.ts';
 import { grantsOf, termsIn } from '../../core/facts/holdings.ts';
 import { stepsWith } from '../../core/facts/steps.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
 import { capitalize } from '../../core/text/sentence.ts';
-import type { Trace } from '../../core/trace/record.ts';
+import type { Trace, TraceHeader } from '../../core/trace/record.ts';
 import type { Model, Variant } from './model.ts';
 import { who } from './outcome/note.ts';
 import { whatHappened } from './outcome/outcome.ts';
-import { verdicts } from './run.ts';
+import { type Choices, headerOf, scenarioOf, verdicts } from './run.ts';
+
+/** The simulated ensemble has as many servers as the real one, since the clients and the faults count on that. */
+export function simulationFor(
+  { header: { servers = 1 } }: Trace,
+  lesson: Model,
+  choices: Choices,
+): { header: TraceHeader; scenario: Scenario } {
+  const header = headerOf(lesson, choices, { world: 'sim', servers });
+  const { ensemble, ...rest } = scenarioOf(lesson, choices, header);
+  const size = Math.max(servers, ensemble?.servers ?? 1) as 1 | 3 | 5;
+  const scenario = { ...rest, ...(ensemble && { ensemble: { ...ensemble, servers: size } }) };
+  return { header, scenario };
+}
 
 export function compareLessonRuns(lesson: Model, variant: Variant, simulated: Trace, real: Trace): Comparison {
   const expected = verdicts(variant, simulated);

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
@@ -162,4 +163,19 @@ test.each([
   ['seed: 3\nana takes /lock', 0],
 ])('a text file takes the settings of a fence: %j', async (text, exit) => {
   expect(await check(saved('diagram.txt', text))).toMatchObject({ exit });
+});
+
+test('a text’s real trace gets the verdict of that run, and none if it was interrupted or altered', async () => {
+  const trace = gunzipSync(
+    readFileSync(new URL('../../fence/fixtures/real-text.ndjson.gz', import.meta.url)),
+  ).toString();
+  const checked = (content: string) => callZootrope('check', saved('real.ndjson', content));
+  expect((await checked(trace)).stdout).toContain('✓ holds   expect no late write');
+
+  const end = { seq: 89, atMs: 7000, actor: 'run', kind: 'end', cause: null, why: 'stopped' };
+  const interrupted = await checked([...trace.split('\n').slice(0, 90), JSON.stringify(end)].join('\n'));
+  expect(interrupted.stdout).toContain('? unknown expect no late write');
+  expect(interrupted.stderr).toMatch(/Not tested.*interrupted/);
+
+  expect((await checked(trace.replace('"to":"held"', '"to":"idle"'))).stderr).toContain('the trace was altered');
 });

@@ -1,5 +1,5 @@
 import { type RunRequest, choose, editionOf, findLesson } from '../../../lessons/kit/choose.ts';
-import { compareLessonRuns } from '../../../lessons/kit/compare-runs.ts';
+import { compareLessonRuns, simulationFor } from '../../../lessons/kit/compare-runs.ts';
 import { withFullSize, type FullSize, type Model } from '../../../lessons/kit/model.ts';
 import { headerOf, playKeeping, scenarioOf, type Choices } from '../../../lessons/kit/run.ts';
 import { lessons } from '../../../lessons/index.ts';
@@ -86,13 +86,8 @@ function simulated(lesson: Model, choices: Choices, out: string | undefined): Tr
   }
 }
 
-/** The simulated ensemble has as many servers as the real one, since the clients and the faults count on that. */
-function simulatedLike({ header: { servers = 1 } }: Trace, lesson: Model, choices: Choices): Trace {
-  const header = headerOf(lesson, choices, { world: 'sim', servers });
-  const { ensemble, ...rest } = scenarioOf(lesson, choices, header);
-  const size = Math.max(servers, ensemble?.servers ?? 1) as 1 | 3 | 5;
-  const scenario = { ...rest, ...(ensemble && { ensemble: { ...ensemble, servers: size } }) };
-  return withProgress((bar) => simulateShowing(bar)({ header, scenario }));
+function simulatedLike(real: Trace, lesson: Model, choices: Choices): Trace {
+  return withProgress((bar) => simulateShowing(bar)(simulationFor(real, lesson, choices)));
 }
 
 function live(lesson: Model, choices: Choices, on: string, options: Options): Promise<Trace> {

@@ -1,3 +1,4 @@
+import { isRealRun } from '../../fence/label-real.ts';
 import { askedTime } from '../../fence/read-at.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { readView, type ViewRequest } from '../../fence/view-request.ts';
@@ -20,7 +21,9 @@ export function mermaidOf(run: ResolvedRun | undefined, request: ViewRequest = {
   const view = readView(request, 'messages');
   if (run && view === 'messages') {
     const input = { figure: run.figure, stage: run.stage(), sequence: run.sequence() };
-    return mermaidSequence(excerptAround(input, askedPosition(input, askedTime(request.at, run))));
+    const excerpt = excerptAround(input, askedPosition(input, askedTime(request.at, run)));
+    if (!isRealRun(run.trace.header)) return mermaidSequence(excerpt);
+    return mermaidSequence({ ...excerpt, heading: `Recorded on a real ZooKeeper. ${excerpt.heading ?? ''}`.trim() });
   }
   if (view !== 'statechart')
     throw new UsageError(`Mermaid can show the views "messages" and "statechart", not "${view}"`);

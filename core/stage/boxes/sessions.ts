@@ -1,3 +1,4 @@
+import type { SessionUpdate } from '../../facts/session-history.ts';
 import type { StageSession } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
@@ -26,7 +27,7 @@ function sessionGrantsOf(feed: Feed): Stream<SessionGrant> {
   });
 }
 
-export function endsSession({ change }: RecordOf<'session'>): boolean {
+export function endsSession({ change }: SessionUpdate): boolean {
   return change === 'closed' || change === 'expired';
 }
 
@@ -67,7 +68,7 @@ export function sessionsIn(feed: Feed, roles: readonly BoxRole[]): StageSession[
   return sessions;
 }
 
-function applyRecord(session: StageSession, record: RecordOf<'session'>, timeoutMs: number): void {
+export function applyRecord(session: StageSession, record: SessionUpdate, timeoutMs: number): void {
   if (endsSession(record)) {
     dropForecasts(session.isLow, record.atMs);
     session.to = instantOf(record);

@@ -1,19 +1,32 @@
-/** A client's trace has no records of the ensemble. This is what its replies and notifications prove. */
+/** A client's trace has no records of the ensemble. This is what its replies and notifications prove, and what an observer saw. */
 
-import { sessionMessagesOf } from '../../facts/sessions.ts';
-import { stepsOf } from '../../facts/steps.ts';
+import { isObserved } from '../../facts/observed.ts';
+import { sessionHistoryOf } from '../../facts/session-history.ts';
+import { sessionMessagesOf, sessionsOf } from '../../facts/sessions.ts';
+import { recordsOfKind, stepsOf } from '../../facts/steps.ts';
 import type { StageSession } from '../../frame/stage/stage.ts';
 import { type Instant, instantOf } from '../../frame/stage/track.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Trace } from '../../trace/record.ts';
 import { fromBase64 } from '../../zk/base64.ts';
+import { noSession } from '../../zk/messages.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
+import { applyRecord } from '../boxes/sessions.ts';
 import type { TreeEvent, WatchEvent } from '../cast.ts';
 
-/** Limitation: a znode whose creation was never confirmed to its client is missing. */
 export function provenChanges(trace: Trace): TreeEvent[] {
+  if (!isObserved(trace)) return confirmedChanges(trace);
+  const { owners } = sessionsOf(trace);
+  return recordsOfKind(trace, 'znode').map((record) => ({
+    ...record,
+    owner: record.owner === noSession ? undefined : owners.get(record.owner),
+  }));
+}
+
+/** Limitation: a znode whose creation was never confirmed to its client is missing. */
+function confirmedChanges(trace: Trace): TreeEvent[] {
   const changes: TreeEvent[] = [];
   const existing = new Map<string, TreeEvent>();
   const remove = (at: Instant, isGone: (created: TreeEvent) => boolean) => {
@@ -79,7 +92,7 @@ export function provenEvents(trace: Trace): WatchEvent[] {
   return [...changes, ...ends].sort((a, b) => a.seq - b.seq);
 }
 
-/** In a client's trace, a session lasts until its client hears of its end. */
+/** In a client's trace, a session lasts until the observer or its client hears of its end. */
 export function provenSessions(trace: Trace, owner: string): StageSession[] {
   const ends = sessionEndsOf(trace).filter(({ participant }) => participant === owner);
   const sessions = new Map<string, StageSession>();
@@ -91,11 +104,19 @@ export function provenSessions(trace: Trace, owner: string): StageSession[] {
     if (id !== undefined && !sessions.has(id))
       sessions.set(id, { owner, from: instantOf(step), expiresMs: [], isLow: [] });
   }
-  return [...sessions.values()].map((session, index, all) => {
-    const next = all[index + 1]?.from;
+  return [...sessions].map(([id, session], index, all) => {
+    if (isObserved(trace)) followHistory(trace, id, session);
+    if (session.to) return session;
+    const next = all[index + 1]?.[1].from;
     const end = ends.find(({ seq }) => seq > session.from.seq && seq <= (next?.seq ?? Infinity));
     // The session of a killed process ends unseen. It is shown until the restarted process has a new one.
     const to = end ?? next;
     return { ...session, ...(to && { to: instantOf(to) }), ...(end?.isExpired && { isExpired: true }) };
   });
+}
+
+function followHistory(trace: Trace, id: string, session: StageSession): void {
+  const timeoutMs = sessionsOf(trace).leaseMs.get(session.owner)!;
+  for (const change of sessionHistoryOf(trace, session.owner))
+    if (change.session === id) applyRecord(session, change, timeoutMs);
 }

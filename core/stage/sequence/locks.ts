@@ -3,6 +3,7 @@ import { strandedOn } from '../../facts/cut-off-servers.ts';
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import { grantsOf } from '../../facts/holdings.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
+import { sessionHistoryOf } from '../../facts/session-history.ts';
 import { expiriesOf, sessionRecordsOf } from '../../facts/sessions.ts';
 import { endMsOf, type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
 import { writesOf } from '../../facts/writes.ts';
@@ -138,13 +139,13 @@ function expiryNote(
   );
   const held = isCandidate(who) ? 'the lead' : cast.heldBy(who);
   const znode = paths[0] && cast.znodeName(paths[0]);
-  const heard = sessionRecordsOf(run.trace, who).findLast(
+  const heard = sessionHistoryOf(run.trace, who).findLast(
     ({ session, expiresMs, seq }) => session === record.session && expiresMs !== undefined && seq < record.seq,
   );
   const cut = heard && strandedOn(run.trace, who, heard.atMs, record.atMs);
   const silence = cut ? `Heartbeats stop at ${run.whoIs(cut.server)}` : undefined;
   const cause = first.kind === 'fault' ? 'By force' : silence;
-  const opened = sessionRecordsOf(run.trace, who).findLast(
+  const opened = sessionHistoryOf(run.trace, who).findLast(
     ({ change, seq }) => change === 'opened' && seq < record.seq,
   );
   const session = `${cast.name(who)}’s ${opened && opened.session !== record.session ? 'old ' : ''}session`;

@@ -9,6 +9,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { heldTransfers } from '../steps/tell-network.ts';
+import { blockedUntil } from './blocked-requests.ts';
 import type { SequenceEntry, SequenceFindings, SequenceSource, TimedPeriod } from './entry.ts';
 import { isError, kindOf, plainLabel } from './message-labels.ts';
 import { omissions, type TrafficChoice, zookeeperTraffic } from './zookeeper-traffic.ts';
@@ -43,8 +44,8 @@ export function readMessages(source: SequenceSource): MessageFindings {
       continue;
     }
     const entry = entryOf(source, transfer, choice.label, harmful.has(transfer));
-    const arrivesLate = delayed.has(transfer) && transfer.ended?.kind === 'arrive' && !entry.isOfCrowd;
-    shown.set(transfer, arrivesLate ? inTwoLegs(entry, choice.label, transfer) : [entry]);
+    const ended = entry.isOfCrowd ? undefined : lateArrivalOf(source, transfer, delayed);
+    shown.set(transfer, ended ? inTwoLegs(entry, choice.label, { ...transfer, ended }) : [entry]);
   }
   // Waits are drawn only for the callers of a service that makes somebody time out.
   const tooSlow = new Set([...source.tries].flatMap(([{ to }, { timeout }]) => (timeout ? to : [])));
@@ -57,6 +58,12 @@ export function readMessages(source: SequenceSource): MessageFindings {
     shown: new Set([...shown.keys(), ...implied]),
     omitted: Object.values(omissions).filter((kind) => omitted.has(kind)),
   };
+}
+
+function lateArrivalOf({ run }: SequenceSource, transfer: Transfer, delayed: ReadonlySet<Transfer>): Transfer['ended'] {
+  if (delayed.has(transfer) && transfer.ended?.kind === 'arrive') return transfer.ended;
+  const until = blockedUntil(run.trace, transfer);
+  return until === 'lost' ? undefined : until;
 }
 
 /** That a write or a release has worked is no news, as long as the reply comes at once. */
@@ -130,6 +137,8 @@ function fateOf(
   const { body, sent, ended, request } = transfer;
   if (neverArrives(source, transfer))
     return { look: isReply ? 'neutral' : 'request', course: 'lost', remark: ended ? 'lost' : 'never arrives' };
+  if (blockedUntil(source.run.trace, transfer) === 'lost')
+    return { look: 'request', course: 'lost', remark: 'blocked' };
   const timeout = request && source.tries.get(request)?.timeout;
   if (timeout && timeout.seq < (ended ?? sent).seq) return { look: 'neutral', remark: 'too late' };
   if (isError(transfer)) return { look: 'error' };

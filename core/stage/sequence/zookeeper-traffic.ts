@@ -93,7 +93,8 @@ function blockedHeartbeats({ run, cast, episodes }: SequenceSource): Set<Transfe
   const blocked = cards.flatMap(({ id }) =>
     faultIntervals(run.trace, 'partition', id).map(({ fromMs, toMs }) =>
       episodes.transfers.find(
-        ({ from, body, sent, ended }) =>
+        ({ from, body, sent, ended, answer }) =>
+          !answer &&
           sent.atMs >= fromMs &&
           sent.atMs < toMs &&
           ended?.kind !== 'arrive' &&

@@ -1,9 +1,10 @@
 /** Cuts a trace into episodes: one message, timer or fault, with the records that follow from it at that instant. */
-import { affectedBy } from '../../facts/faults.ts';
+import { affectedBy, faultRecordsOf } from '../../facts/faults.ts';
 import { followsAtOnce, type Transfer, transfersOf } from '../../facts/messages.ts';
 import type { Step } from '../../facts/steps.ts';
 import type { RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
 import type { StageCast } from './cast.ts';
+import { expiriesOf } from '../../facts/sessions.ts';
 
 export interface Episode {
   first: TraceRecord;
@@ -57,6 +58,8 @@ function continued(trace: Trace, record: TraceRecord, bySeq: readonly Episode[])
   // A server that models faults itself hears of one only after all else that is due.
   if (cause?.kind === 'fault' && bySeq[record.seq - 1] !== bySeq[cause.seq]) return undefined;
   if (cause) return followsAtOnce(trace, record) ? bySeq[cause.seq] : undefined;
+  const observed = observedWith(trace, record);
+  if (observed) return bySeq[observed.seq];
   const before = record.kind === 'step' ? undefined : bySeq[record.seq - 1];
   if (!before) return undefined;
   if (record.kind === 'fault') return isSameCut(before.first, record) ? before : undefined;
@@ -64,6 +67,23 @@ function continued(trace: Trace, record: TraceRecord, bySeq: readonly Episode[])
   const { kind, actor, atMs, cause: firstCause } = before.first;
   const isSameTick = kind !== 'fault' && firstCause === null && actor === record.actor && atMs === record.atMs;
   return isSameTick && !(record.kind === 'session' && record.change === 'expired') ? before : undefined;
+}
+
+/** A real server ends a session on request within this time. */
+const forcedWithinMs = 2000;
+
+/** An observer learns of one event in several records. @returns the fault behind an expiry, or the expiry behind a deletion. */
+function observedWith(trace: Trace, record: TraceRecord): TraceRecord | undefined {
+  if (trace.header.vantage !== 'client') return undefined;
+  const expiries = expiriesOf(trace);
+  if (record.kind === 'znode' && record.change === 'deleted')
+    return expiries.find((expiry) => expiry.record.session === record.owner && expiry.record.seq < record.seq)?.record;
+  const who = expiries.find((expiry) => expiry.record === record)?.who;
+  if (who === undefined) return undefined;
+  return faultRecordsOf(trace).findLast(
+    ({ fault, actor, seq, atMs }) =>
+      fault.type === 'expire' && actor === who && seq < record.seq && record.atMs - atMs < forcedWithinMs,
+  );
 }
 
 /** A process that is cut off from several servers has one partition for each. */

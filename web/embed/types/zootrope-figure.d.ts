@@ -12,6 +12,8 @@ export interface ZootropeFigureAttributes {
   seed?: string | number;
   knobs?: string;
   do?: string;
+  /** The URL of a trace, to show in place of a lesson or sentences. */
+  trace?: string;
   href?: string;
   /** Shown under the figure. */
   caption?: string;

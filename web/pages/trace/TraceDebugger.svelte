@@ -10,14 +10,15 @@
   import TwoTimelines from '../explore/TwoTimelines.svelte';
   import '../explore/layout.css';
   import ChooseTrace from './ChooseTrace.svelte';
-  import type { OpenedTrace, ShownRun } from './opened-trace.ts';
+  import KeyEvents from './KeyEvents.svelte';
+  import type { ComparedSimulation, OpenedTrace, ShownRun } from './opened-trace.ts';
   import Results from './Results.svelte';
 
   interface Props {
     /** Of the file. */
     name: string;
     opened: OpenedTrace;
-    simulated: ShownRun | undefined;
+    simulated: ComparedSimulation | undefined;
     problem: string;
   }
   const { name, opened, simulated, problem }: Props = $props();
@@ -27,7 +28,7 @@
   const startedAt = header.startedAt && new Date(header.startedAt).toLocaleString();
 
   let shown = $state.raw(recorded);
-  let part = $state<'steps' | 'results' | 'scenario'>('steps');
+  let part = $state<'steps' | 'results' | 'scenario'>(isReal ? 'results' : 'steps');
   let view: ReturnType<typeof Debugger>;
   const other = $derived(shown === recorded ? simulated : recorded);
   const parts = { steps: 'Steps', results: 'Results', scenario: 'Scenario' };
@@ -49,6 +50,7 @@
   function stepThrough(isSimulated: boolean): void {
     show(isSimulated ? simulated! : recorded);
     debugging.view = 'stage';
+    part = 'steps';
     view.focus();
   }
 </script>
@@ -59,8 +61,8 @@
     <h1><span class="harm">{shown.headline[0]}</span>{shown.headline[1]}</h1>
     {#if problem}
       <p role="alert">{problem}</p>
-    {:else if other}
-      <p>{other === recorded ? 'The real run' : 'In simulation'}: {other.headline.join('')}</p>
+    {:else if simulated}
+      <p>{simulated.comparison.says}</p>
     {:else if isReal}
       <p>Simulating the same scenario …</p>
     {/if}
@@ -95,6 +97,7 @@
         <Steps {debugging} />
       {:else if part === 'results'}
         <Results {recorded} {simulated} />
+        {#if simulated}<KeyEvents comparison={simulated.comparison} />{/if}
       {:else}
         <h2>{title}</h2>
         <pre>{source}</pre>

@@ -1,3 +1,4 @@
+import type { Comparison } from '../../../core/check/comparison.ts';
 import type { DebuggedRun } from '../../../core/stage/debugged-run.ts';
 import type { TraceHeader } from '../../../core/trace/record.ts';
 
@@ -6,6 +7,10 @@ export interface ShownRun extends DebuggedRun {
   headline: readonly [wrong: string, rest: string];
   /** Its facts and claims. Two runs of a scenario use the same ids. */
   results: { id: string; statement?: string; says: string; isWrong: boolean }[];
+}
+
+export interface ComparedSimulation extends ShownRun {
+  comparison: Comparison;
 }
 
 export interface OpenedTrace {
@@ -21,10 +26,10 @@ export interface OpenedTrace {
 /** The simulation comes second, so that the recording neither waits for it nor fails with it. */
 export interface TraceReading {
   opened: OpenedTrace;
-  simulate: () => ShownRun;
+  simulate: () => ComparedSimulation;
 }
 
 export interface TraceReply {
   opened?: OpenedTrace;
-  simulated?: ShownRun;
+  simulated?: ComparedSimulation;
 }

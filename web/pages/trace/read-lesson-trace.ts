@@ -1,8 +1,10 @@
+import { simulate } from '../../../core/sim/simulate.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { choose, editionOf, linkTo, requestOfTrace } from '../../../lessons/kit/choose.ts';
+import { compareLessonRuns, simulationFor } from '../../../lessons/kit/compare-runs.ts';
 import type { Model, Variant } from '../../../lessons/kit/model.ts';
 import { changesOf, runTitle } from '../../../lessons/kit/run-title.ts';
-import { actorsIn, play } from '../../../lessons/kit/run.ts';
+import { actorsIn } from '../../../lessons/kit/run.ts';
 import { loadModels } from '../../run/load-models.ts';
 import { runOf } from '../../run/run-job.ts';
 import { describeFinding } from '../../views/claims/finding-text.ts';
@@ -21,7 +23,14 @@ export async function readLessonTrace(trace: Trace): Promise<TraceReading> {
     link: `./${linkTo(lesson, choices)}`,
     recorded: show(lesson, choices.variant, trace),
   };
-  return { opened, simulate: () => show(lesson, choices.variant, play(lesson, choices)) };
+  return {
+    opened,
+    simulate() {
+      const simulated = simulate(simulationFor(trace, lesson, choices));
+      const comparison = compareLessonRuns(lesson, choices.variant, simulated, trace);
+      return { ...show(lesson, choices.variant, simulated), comparison };
+    },
+  };
 }
 
 function show(lesson: Model, variant: Variant, trace: Trace): ShownRun {
@@ -31,7 +40,7 @@ function show(lesson: Model, variant: Variant, trace: Trace): ShownRun {
   const claims = findings.map((finding) => ({
     id: finding.id,
     statement: finding.statement,
-    says: describeFinding(finding),
+    says: finding.verdict === 'unknown' ? 'Not tested.' : describeFinding(finding),
     isWrong: false,
   }));
   return { ...run, headline: outcome.parts, results: [...facts, ...claims] };

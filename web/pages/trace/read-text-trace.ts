@@ -1,5 +1,6 @@
 import { reopenText } from '../../../core/fence/reopen-text.ts';
 import { textRun } from '../../../core/fence/text-run.ts';
+import { compareTextRuns } from '../../../core/language/compare-runs.ts';
 import { run, type TextRun } from '../../../core/language/index.ts';
 import { coverageOf } from '../../../core/language/judge/untested.ts';
 import { annotateSteps, stagedRunOfText } from '../../../core/language/stage.ts';
@@ -15,7 +16,10 @@ export function readTextTrace(trace: Trace): TraceReading {
   const link = ownCode ? undefined : `./write.html${textFragment(text)}`;
   return {
     opened: { header, title: textRun(played).title, source: text, link, recorded: show(played) },
-    simulate: () => show(run(text, { seed })),
+    simulate() {
+      const simulated = run(text, { seed });
+      return { ...show(simulated), comparison: compareTextRuns(simulated, played) };
+    },
   };
 }
 

@@ -1,6 +1,7 @@
 /** In a text's figure, a holder's session that goes silent gets a lane of its own, in place of a countdown under another lane. */
 import { strandedOn } from '../../../facts/cut-off-servers.ts';
-import { sessionRecordsOf, sessionsOf } from '../../../facts/sessions.ts';
+import { sessionHistoryOf } from '../../../facts/session-history.ts';
+import { sessionsOf } from '../../../facts/sessions.ts';
 import { emptyLane, type Lane } from '../../../frame/figure/figure.ts';
 import type { RunView } from '../../../frame/figure/run.ts';
 import { blank, ground, inTurn, laneUntil, type LookChange } from '../../../frame/figure/spans.ts';
@@ -21,7 +22,7 @@ function sessionLane(run: RunView, owner: Lane, session: string): Lane {
   const changes = [...lifeOf(run, owner.id, session), ...silencesOf(run, owner, session)]
     .map((change) => ({ ...change, atMs: Math.round(change.atMs) }))
     .sort((a, b) => a.atMs - b.atMs);
-  const sessions = sessionRecordsOf(run.trace, owner.id).map((record) => record.session);
+  const sessions = sessionHistoryOf(run.trace, owner.id).map((record) => record.session);
   // A restarted process has a new session before this one ends.
   const isReplaced = sessions
     .slice(sessions.indexOf(session), sessions.lastIndexOf(session))
@@ -42,7 +43,7 @@ function sessionLane(run: RunView, owner: Lane, session: string): Lane {
 
 /** Each heartbeat shows that the session is alive. */
 function lifeOf({ trace, instant }: RunView, who: string, session: string): LookChange[] {
-  const all = sessionRecordsOf(trace, who);
+  const all = sessionHistoryOf(trace, who);
   const records = all.filter((record) => record.session === session);
   const end = records.find(({ change }) => change === 'expired' || change === 'closed');
   const alive = records
