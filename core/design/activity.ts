@@ -1,4 +1,4 @@
-import { expiryTimer, latencyMs } from '../machines/program/design-protocol.ts';
+import { expiryTimer, latencyMs, zookeeperId, type ImmediateFault } from '../machines/program/design-protocol.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { StepRecord, TraceRecord } from '../trace/record.ts';
 import { codeEffects, isCode } from './code-effects.ts';
@@ -17,10 +17,15 @@ export class Activity {
   #delaysMs = 0;
   readonly #timers = new Map<string, { who: string; dueMs: number }>();
   /** After a fault, a session needs this long to expire and be replaced. */
-  readonly #recoveryMs: number;
+  #recoveryMs = 0;
 
   constructor(sessionMs: number | undefined) {
-    this.#recoveryMs = sessionMs === undefined ? 0 : 1.5 * sessionMs + reconnectMs;
+    if (sessionMs !== undefined) this.expectSessions(sessionMs);
+  }
+
+  /** A real server may grant longer sessions than the design asks for. */
+  expectSessions(sessionMs: number): void {
+    this.#recoveryMs = Math.max(this.#recoveryMs, 1.5 * sessionMs + reconnectMs);
   }
 
   /** Something is due then. */
@@ -28,8 +33,10 @@ export class Activity {
     this.#untilMs = Math.max(this.#untilMs, atMs);
   }
 
-  expectDelay(forMs: number, isOnSession: boolean): void {
-    this.#delaysMs += isOnSession ? this.#recoveryMs : forMs;
+  expectFault(fault: ImmediateFault, fromMs: number): void {
+    if (!('nth' in fault)) this.expect(fromMs + (fault.forMs ?? 0));
+    else if (fault.who === zookeeperId || fault.other === zookeeperId) this.#delaysMs += this.#recoveryMs;
+    else if (fault.kind === 'delay') this.#delaysMs += fault.forMs;
   }
 
   /** @returns an instant up to which the run has to go on. It isn't after `nowMs` only if the run is over. */

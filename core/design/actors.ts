@@ -1,10 +1,19 @@
 /** The actors of a design: one for each participant's code, and the shared machines that the code spawns. */
 
 import { isForCode, programSession, spawnedRecipe } from '../cast/programs.ts';
-import type { Actor, SpawnedActor } from '../kernel/actor.ts';
+import type { Actor, Actors, SpawnedActor } from '../kernel/actor.ts';
 import { breakerMachine } from '../machines/breaker/breaker.ts';
 import { breakerCorrected, type BreakerRules } from '../machines/breaker/rules.ts';
-import { codeAddress, type BreakerSettings, type ParticipantEffect } from '../machines/program/design-protocol.ts';
+import {
+  codeAddress,
+  narrator,
+  preludeMs,
+  type BreakerSettings,
+  type DesignPlan,
+  type DesignSetup,
+  type RunDesignTurn,
+  type ParticipantEffect,
+} from '../machines/program/design-protocol.ts';
 import { participantDisk, participantMachine, type ParticipantInput } from '../machines/program/participant.ts';
 import type { RetryPolicy } from '../machines/retry/policy.ts';
 import { retryMachine } from '../machines/retry/retry.ts';
@@ -14,7 +23,18 @@ type SpawnEffect = Extract<ParticipantEffect, { type: 'spawn' }>;
 
 const onlyRecorded = { marked: [], turnEnded: [], threw: [], logged: [], usedRandom: [] };
 
-export function participantActor(input: ParticipantInput): Actor {
+export function designActors(plan: DesignPlan, caseIndex: number, runTurn: RunDesignTurn): Actors {
+  const ids = [narrator, ...plan.columns.filter(({ kind }) => kind !== 'zookeeper').map(({ id }) => id)];
+  return Object.fromEntries(
+    ids.map((id) => [codeAddress(id), participantActor({ runTurn, setup: designSetup(id, caseIndex) })]),
+  );
+}
+
+export function designSetup(name: string, caseIndex: number): DesignSetup {
+  return { name, seed: 1, interruptions: [], startedAtMs: -preludeMs, caseIndex, restarts: 0, saved: [] };
+}
+
+function participantActor(input: ParticipantInput): Actor {
   return {
     machine: participantMachine,
     input,

@@ -1,18 +1,10 @@
 import type { Actors } from '../kernel/actor.ts';
-import {
-  codeAddress,
-  narrator,
-  preludeMs,
-  type DesignClaim,
-  type DesignPlan,
-  type DesignSetup,
-  type Disturbance,
-} from '../machines/program/design-protocol.ts';
+import { preludeMs, type DesignClaim, type DesignPlan, type Disturbance } from '../machines/program/design-protocol.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { SourceNames } from '../sandbox/source-names.ts';
 import type { TraceRecord } from '../trace/record.ts';
-import { participantActor } from './actors.ts';
-import type { DesignCase, DesignRun, Waiter } from './design.ts';
+import { designActors, designSetup } from './actors.ts';
+import type { DesignCase, DesignRun, UnjudgedDesignRun, Waiter } from './design.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
 import { hiddenHangs } from './hidden-hangs.ts';
 import { isInvariant, judgeClaim, type RunToJudge } from './judge-claims.ts';
@@ -40,21 +32,24 @@ export class SandboxedCase implements DesignCase {
     this.#index = index;
     this.plan = this.#readPlan();
     this.title = this.plan.cases[index];
-    const ids = [narrator, ...this.plan.columns.filter(({ kind }) => kind !== 'zookeeper').map(({ id }) => id)];
-    this.#actors = Object.fromEntries(
-      ids.map((id) => [codeAddress(id), participantActor({ runTurn: turns.runTurn, setup: this.#setupOf(id) })]),
-    );
+    this.#actors = designActors(this.plan, index, turns.runTurn);
     const run = this.run([]);
     const waiting = hiddenHangs(run, this.#actors);
     this.asWritten = waiting.length > 0 ? { ...run, ending: 'hang', waiting } : run;
   }
 
   run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun {
-    const { plan } = this;
     this.#turns.beginRun();
-    const { failure, hasSetLength, isCutShort, ...run } = simulateDesign(plan, this.#actors, disturbances, {
-      maxRecords,
-    });
+    return this.judge(simulateDesign(this.plan, this.#actors, disturbances, { maxRecords }));
+  }
+
+  freshActors(): Actors {
+    this.#turns.beginRun();
+    return this.#actors;
+  }
+
+  judge({ failure, hasSetLength, isCutShort, ...run }: UnjudgedDesignRun): DesignRun {
+    const { plan } = this;
     const { records } = run;
     const history = fieldHistory(records);
     const waiting = failure ? [] : waitersOf(records, hasSetLength, isCutShort);
@@ -71,7 +66,7 @@ export class SandboxedCase implements DesignCase {
     };
     // A design that fails as written is refused, and judging it would only delay that.
     if (failure && !this.#written) return { ...unjudged, ...failure, claims: [] };
-    return { ...unjudged, ...this.#judge(unjudged, history), ...failure };
+    return { ...unjudged, ...this.#judgeClaims(unjudged, history), ...failure };
   }
 
   hiddenHangs(run: DesignRun, extra: readonly Disturbance[]): Waiter[] {
@@ -83,12 +78,18 @@ export class SandboxedCase implements DesignCase {
     return this.plan.claims.filter(({ kind }, index) => kind !== 'bug' && isInvariant(this.#written!, index));
   }
 
-  #judge(
+  #judgeClaims(
     { plan, records, endMs, ending }: Omit<DesignRun, 'claims'>,
     history: FieldHistory,
   ): Pick<DesignRun, 'claims'> & Partial<DesignRun> {
     const end = { seq: records.length - 1, atMs: preludeMs + endMs };
-    const run = { runTurn: this.#turns.runTurn, setup: this.#setupOf('judge'), claims: plan.claims, history, end };
+    const run = {
+      runTurn: this.#turns.runTurn,
+      setup: designSetup('judge', this.#index),
+      claims: plan.claims,
+      history,
+      end,
+    };
     const written = (this.#written ??= run);
     const hasEnd = ending !== 'endless' && ending !== 'mistake';
     const judgements = plan.claims.flatMap(({ kind }, index) =>
@@ -103,20 +104,8 @@ export class SandboxedCase implements DesignCase {
     return { claims: judgements.map(({ result }) => result), ...(error && { ending: 'mistake', error }) };
   }
 
-  #setupOf(name: string): DesignSetup {
-    return {
-      name,
-      seed: 1,
-      interruptions: [],
-      startedAtMs: -preludeMs,
-      caseIndex: this.#index,
-      restarts: 0,
-      saved: [],
-    };
-  }
-
   #readPlan(): DesignPlan {
-    const effects = this.#turns.runTurn(this.#setupOf('judge'), {
+    const effects = this.#turns.runTurn(designSetup('judge', this.#index), {
       event: { type: 'describe', nowMs: preludeMs },
       earlier: null,
     });

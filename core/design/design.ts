@@ -1,11 +1,12 @@
 /** A design is an author's JavaScript. `loadDesign` makes these of it; the diagram, the search and the commands read them. */
 
+import type { Actors } from '../kernel/actor.ts';
 import type { DesignClaim, DesignPlan, Disturbance } from '../machines/program/design-protocol.ts';
 import type { TraceRecord } from '../trace/record.ts';
 
-export interface Design {
+export interface Design<Case extends CaseRun = DesignCase> {
   /** One, unless it calls `cases`. */
-  cases: DesignCase[];
+  cases: Case[];
   /** What is wrong with the runs as written. If there is nothing, the design passes. */
   findings: DesignFinding[];
   /** What the author should know, but fails nothing. */
@@ -18,16 +19,19 @@ export interface DesignDiagnostic {
   message: string;
 }
 
-/** An `untested` design has a fault that hits nothing in any case. */
+/** An `untested` design has a fault that hits nothing in any case. A `mistake` is an error that only a real run has. */
 export interface DesignFinding extends DesignDiagnostic {
-  kind: 'claim' | 'hang' | 'untested';
+  kind: 'claim' | 'hang' | 'untested' | 'mistake';
 }
 
-export interface DesignCase {
+export interface CaseRun {
   /** Undefined without `cases`. */
   title: string | undefined;
   plan: DesignPlan;
   asWritten: DesignRun;
+}
+
+export interface DesignCase extends CaseRun {
   /**
    * Gives the same run as appending the `linesOf` these to the design.
    *
@@ -35,6 +39,9 @@ export interface DesignCase {
    * @throws {ProgramError} if the code exceeds a limit of the sandbox, after which the design can't be run again.
    */
   run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun;
+  /** For a replay. It frees the processes of the run before. */
+  freshActors(): Actors;
+  judge(run: UnjudgedDesignRun): DesignRun;
   /** The waiters of a disturbed run that would be reported as hanging, despite a loop or a fault elsewhere. Costs further runs. */
   hiddenHangs(run: DesignRun, disturbances: readonly Disturbance[]): Waiter[];
   /** The claims that are true at every step of the run as written, such as `charges <= 1`, and not only at its end. */
@@ -58,7 +65,7 @@ export interface DesignRun {
    */
   ending: 'finished' | 'hang' | 'stranded' | 'cutShort' | 'endless' | 'mistake';
   /** Present if it is `endless` or has a `mistake`. Only `claim.always` is judged then. */
-  error?: DesignDiagnostic & { who?: string };
+  error?: (DesignDiagnostic & { who?: string }) | undefined;
   claims: ClaimResult[];
   /** Who still waits at the end, other than for a timer. */
   waiting: Waiter[];
@@ -70,6 +77,14 @@ export interface DesignRun {
   usesRandom: boolean;
   /** Only on a counterexample, whose diagram names what a crash has prevented. */
   asWritten?: DesignRun;
+  /** Only on a run on a real ZooKeeper. `delayed` has the sends that a `fault.delay` hit. */
+  real?: { delayed: number[] };
+}
+
+export interface UnjudgedDesignRun extends Pick<DesignRun, 'records' | 'endMs' | 'unusedFaults'> {
+  hasSetLength: boolean;
+  isCutShort: boolean;
+  failure: Pick<DesignRun, 'ending' | 'error'> | undefined;
 }
 
 export interface ClaimResult {

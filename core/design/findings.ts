@@ -4,16 +4,16 @@ import { preludeMs, type DesignPlan } from '../machines/program/design-protocol.
 import { formatLongDuration } from '../text/duration.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import { codeEffects } from './code-effects.ts';
-import type { ClaimResult, DesignCase, DesignDiagnostic, DesignFinding, DesignRun, Waiter } from './design.ts';
+import type { CaseRun, ClaimResult, DesignCase, DesignDiagnostic, DesignFinding, DesignRun, Waiter } from './design.ts';
 import { hasLoss } from './waiters.ts';
 
-export const inCase = ({ title }: DesignCase, message: string): string =>
+export const inCase = ({ title }: Pick<DesignCase, 'title'>, message: string): string =>
   title === undefined ? message : `In “${title}”: ${message}`;
 
-const nameOf = ({ columns }: DesignPlan, who: string): string =>
+export const nameOf = ({ columns }: DesignPlan, who: string): string =>
   columns.find(({ id }) => id === who)?.name ?? 'This at()';
 
-export function findingsOf(cases: readonly DesignCase[]): DesignFinding[] {
+export function findingsOf(cases: readonly CaseRun[]): DesignFinding[] {
   const broken = cases.flatMap((each) => {
     const found = [...each.asWritten.claims.filter(({ holds }) => !holds).map(falseClaim), ...hangsOf(each.asWritten)];
     return found.map((finding) => ({ ...finding, message: inCase(each, finding.message) }));
@@ -70,7 +70,7 @@ function untestedLines(run: DesignRun): DesignDiagnostic[] {
   ];
 }
 
-export function warningsOf(each: DesignCase, _: number, cases: readonly DesignCase[]): DesignDiagnostic[] {
+export function warningsOf(each: CaseRun, _: number, cases: readonly CaseRun[]): DesignDiagnostic[] {
   const run = each.asWritten;
   const { plan } = run;
   const isTestedElsewhere = ({ line }: DesignDiagnostic): boolean =>

@@ -12,7 +12,7 @@ export function isObserved(trace: Trace): boolean {
 }
 
 export function unobservedIn(trace: Trace): EndRecord['unobserved'] {
-  return recordsOfKind(trace, 'end')[0]?.unobserved;
+  return recordsOfKind(trace, 'end').at(-1)?.unobserved;
 }
 
 /** @returns the sessions that may have expired without a record: they were out of touch, and owned no znode that was observed. */

@@ -34,6 +34,7 @@ export const headerSchema = v.object({
     }),
   ),
   program: v.optional(v.object({ code: v.string(), store: v.optional(v.string()) })),
+  design: v.optional(v.object({ code: v.string() })),
   decisions: v.optional(v.array(v.string())),
   world: v.picklist(['sim', 'live', 'tap']),
   vantage: v.picklist(['client', 'omniscient']),

@@ -1,7 +1,7 @@
 /** Ties the ends of bars to the rows that cause them. */
 import { bisect } from '../../collections/bisect.ts';
 import type { Instant } from '../../frame/stage/track.ts';
-import { latencyMs, narrator } from '../../machines/program/design-protocol.ts';
+import { narrator } from '../../machines/program/design-protocol.ts';
 import type { TimedPeriod } from '../../stage/sequence/entry.ts';
 import type { BarSnap, DraftBar, DraftRow } from './draft.ts';
 import type { FaultDraft } from './faults.ts';
@@ -16,8 +16,9 @@ export function tieBars(
   bars: readonly DraftBar[],
   rows: readonly DraftRow[],
   { crashAfter }: FaultDraft,
+  latencyMs: number,
 ): TimedPeriod[] {
-  const indexOf = rowFinder(rows);
+  const indexOf = rowFinder(rows, latencyMs);
   return uncrowded(bars).flatMap(({ snaps = ['back', 'back'] as const, ...bar }) => {
     const { column, look, from } = bar;
     const to = survivesCrash.has(look) ? bar.to : earliest([bar.to, crashAfter(column, from.seq)]);
@@ -31,10 +32,12 @@ export function tieBars(
   });
 }
 
-/** An acknowledgement has no row, so what follows it is a round trip away from its request. */
-const reachMs = 2 * latencyMs + sameInstantMs;
-
-function rowFinder(rows: readonly DraftRow[]): (column: string, end: Instant, snap: BarSnap) => number {
+function rowFinder(
+  rows: readonly DraftRow[],
+  latencyMs: number,
+): (column: string, end: Instant, snap: BarSnap) => number {
+  // An acknowledgement has no row, so what follows it is a round trip away from its request.
+  const reachMs = 2 * latencyMs + sameInstantMs;
   const lifelines = lifelinesOf(rows);
   let highest = -1;
   const progress = rows.map((draft) => (highest = Math.max(highest, preferredSeq(draft))));

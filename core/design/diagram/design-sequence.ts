@@ -9,7 +9,7 @@ import { verdictLines } from './verdict.ts';
 
 /** @param runs all cases as written, or one counterexample with its `heading`. */
 export function designSequence(runs: readonly DesignRun[], heading?: string): Sequence {
-  const { plan } = runs[0]!;
+  const { plan, real } = runs[0]!;
   const isCounterexample = heading !== undefined;
   const sources = runs.map(diagramSource);
   const layouts = sources.map((source) => runLayout(source, isCounterexample));
@@ -17,7 +17,7 @@ export function designSequence(runs: readonly DesignRun[], heading?: string): Se
   // Captions describe the run as written.
   const captions = splitCommon(runs.map((run) => (isCounterexample ? [] : run.plan.captions)));
   const sequence: Sequence = {
-    heading,
+    heading: real ? 'Recorded on a real ZooKeeper' : heading,
     columns: columnsIn(runs),
     rows: [],
     loops: [],
@@ -31,7 +31,8 @@ export function designSequence(runs: readonly DesignRun[], heading?: string): Se
     addCaptions(sequence, captions.common, 0);
     return sequence;
   }
-  const shared = sharedRows(layouts);
+  // Real runs are alike only by chance.
+  const shared = real ? 0 : sharedRows(layouts);
   addCaptions(sequence, captions.common);
   append(sequence, layouts[0]!, 0, shared);
   sequence.alternatives = layouts.map((layout, index) => {

@@ -1,8 +1,8 @@
 /** What becomes of a message, and the one or two arrows that show it. */
 import { bisect } from '../../collections/bisect.ts';
-import { latencyMs, preludeMs } from '../../machines/program/design-protocol.ts';
+import { latencyMs, preludeMs, zookeeperId } from '../../machines/program/design-protocol.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { SendRecord } from '../../trace/record.ts';
+import type { SendRecord, TraceRecord } from '../../trace/record.ts';
 import { arrowAt, type ArrowFields, type DraftRow } from './draft.ts';
 import { durationText } from './duration.ts';
 import type { FaultDraft } from './faults.ts';
@@ -21,16 +21,21 @@ export interface Journey {
 /** Times are rounded, so they are compared with this tolerance. */
 export const sameInstantMs = 0.1;
 
-export function journeyOf(
-  { records, endings, endMs }: DiagramSource,
-  { isUnder }: FaultDraft,
-  send: SendRecord,
-  sent = pointOf(send),
-): Journey {
+const realLatencyMs = 25;
+
+/** @returns how long a healthy message may take. */
+export const latencyIn = ({ real }: Pick<DiagramSource, 'real'>): number => (real ? realLatencyMs : latencyMs);
+
+export function journeyOf(source: DiagramSource, faults: FaultDraft, send: SendRecord, sent = pointOf(send)): Journey {
+  const { records, endings, endMs, real } = source;
+  const { isUnder } = faults;
   const who = participantOf(send.to);
   const ending = endings.get(send.seq);
+  if (real && who === zookeeperId && !ending && !real.delayed.includes(send.seq))
+    return unseenJourney(source, faults, send, sent);
   const dueMs = send.atMs + latencyMs;
-  const isOnTime = ending !== undefined && ending.atMs < dueMs + sameInstantMs;
+  const isOnTime =
+    ending !== undefined && (real ? !wasHeldUp(source, faults, send, ending.seq) : ending.atMs < dueMs + sameInstantMs);
   const due = { who, atMs: dueMs, seq: isOnTime ? ending.seq : bisect(records, ({ atMs }) => atMs > dueMs) - 0.001 };
   const next = ending && records[ending.seq + 1];
   const handled =
@@ -41,9 +46,44 @@ export function journeyOf(
     if (isUnder('partition', send.seq, sent.who, who)) return 'cutOff';
     if (isUnder('pause', due.seq, who)) return 'frozen';
     if (!handled && (isOnTime || isUnder('kill', due.seq, who))) return 'dead';
+    if (real && !ending) return real.delayed.includes(send.seq) ? 'delayed' : 'inFlight';
     return !ending && dueMs >= endMs + preludeMs ? 'inFlight' : 'delayed';
   };
   return { sent, due, handled, fate: fateOf() };
+}
+
+/** Real latency varies, so only a fault makes a message late. */
+function wasHeldUp(
+  { records, real }: DiagramSource,
+  { isUnder }: FaultDraft,
+  send: SendRecord,
+  endSeq: number,
+): boolean {
+  const from = participantOf(send.actor);
+  const to = participantOf(send.to);
+  if (to === zookeeperId || real!.delayed.includes(send.seq)) return true;
+  // A server's message is recorded when it reaches the socket, and is then handled at once.
+  if (from === zookeeperId) return endSeq > send.seq + 1;
+  return (
+    isUnder('partition', send.seq, from, to) ||
+    records.slice(send.seq, endSeq).some(({ seq }) => isUnder('pause', seq, to))
+  );
+}
+
+/** Nobody sees a message reach a real server. In a partition, it gets through if its connection lasts until that heals. */
+function unseenJourney({ records }: DiagramSource, { isUnder }: FaultDraft, send: SendRecord, sent: RunPoint): Journey {
+  const arrivalAt = ({ atMs, seq }: TraceRecord): RunPoint => ({ who: zookeeperId, atMs, seq: seq + 0.5 });
+  const isCutOff = ({ seq }: TraceRecord): boolean => isUnder('partition', seq, sent.who, zookeeperId);
+  const due = arrivalAt(send);
+  if (!isCutOff(send)) return { sent, due, handled: due, fate: 'prompt' };
+  const next = records
+    .slice(send.seq)
+    .find(
+      (record) =>
+        !isCutOff(record) ||
+        (record.kind === 'step' && record.actor === send.actor && record.event.type === 'disconnected'),
+    );
+  return { sent, due, handled: next?.kind === 'fault' ? arrivalAt(next) : undefined, fate: 'cutOff' };
 }
 
 /** Whether a fault was aimed at this very message. Nothing else in the picture would show that fault. */

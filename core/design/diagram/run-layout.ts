@@ -15,6 +15,7 @@ import { cropAfterBreak, cropAsShown } from './crop.ts';
 import { type DraftRow, joinDrafts } from './draft.ts';
 import { readFaults } from './faults.ts';
 import { nameFlows } from './flows.ts';
+import { latencyIn } from './journey.ts';
 import { readKeys } from './keys.ts';
 import { readNotes } from './notes.ts';
 import { inOrder } from './order.ts';
@@ -54,7 +55,7 @@ export function runLayout(source: DiagramSource, isCounterexample: boolean): Seq
   retries.numberTries(ordered);
   nameFlows(source, calls, ordered);
   fillGaps(source, ordered);
-  const periods = tieBars(bars, ordered, faults);
+  const periods = tieBars(bars, ordered, faults, latencyIn(source));
   const all = ordered.map(entryOf);
   // The cause of a failure may lie anywhere, so `show` doesn't apply to one.
   const shown = isCounterexample

@@ -15,7 +15,7 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
     (record): record is ZnodeRecord => record.kind === 'znode' && record.owner !== '0x0',
   );
   const deleted = ephemerals.filter(({ change }) => change === 'deleted');
-  const deletedWith = groupBy(deleted, ({ owner, atMs }) => `${owner} ${atMs}`);
+  const deletedWith = groupBy(deleted, ({ owner }) => owner);
   const deletions = searchBy(deleted, ({ path }) => path);
   const owners = announcers(source, 'session', 'connected', 'sessionId');
   const holders = announcers(source, 'lock', 'held', 'path');
@@ -23,7 +23,9 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
     if (record.kind !== 'session' || record.change !== 'expired') return [];
     const who = owners.get(record.session) ?? narrator;
     if (who === narrator) return [];
-    const paths = (deletedWith.get(`${record.session} ${record.atMs}`) ?? []).map(({ path }) => path);
+    const paths = (deletedWith.get(record.session) ?? [])
+      .filter(({ atMs }) => atMs >= record.atMs)
+      .map(({ path }) => path);
     const held = paths.some((path) => holders.has(path)) ? 'the lock' : undefined;
     return landmark(
       noteAt(pointOf(record), 'wait', expiryText(`${nameOf(who)}’s session`, { held, znode: paths.join(', ') })),
@@ -43,7 +45,24 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
     ...bar,
     legend: standingLegend(holderWords('the lock'))[bar.look],
   }));
-  return { rows: [...rows, ...doubtNotes(source, locks)], bars: [...znodes, ...locks] };
+  return { rows: [...rows, ...unseenExpiries(source), ...doubtNotes(source, locks)], bars: [...znodes, ...locks] };
+}
+
+/** On a real server, only its client finds out that a session without a znode has ended. */
+function unseenExpiries({ records, steps, real }: DiagramSource): DraftRow[] {
+  if (!real) return [];
+  const seen = new Set<unknown>(
+    records.flatMap((record) => (record.kind === 'session' && record.change === 'expired' ? record.session : [])),
+  );
+  const sessions = new Map<string, unknown>();
+  return steps('session').flatMap((step) =>
+    step.effects.flatMap(({ type, sessionId, by }) => {
+      if (type === 'connected') sessions.set(step.actor, sessionId);
+      if (type !== 'expired' || seen.has(sessions.get(step.actor))) return [];
+      const text = by === 'clock' ? 'Counts its session as expired' : 'Learns that its session has expired';
+      return landmark(noteAt(pointOf(step), 'wait', text));
+    }),
+  );
 }
 
 /** No arrow begins or ends a doubt. One that follows a false belief adds nothing to the story. */

@@ -106,6 +106,8 @@ export function verdictLines(source: DiagramSource, isCounterexample: boolean): 
       return { text, look: 'harm', detail: read ? `Here, ${read}.` : undefined };
     },
   );
+  const unjudged = source.real ? source.plan.claims.filter((made) => !claims.some(({ claim }) => claim === made)) : [];
+  for (const { text } of unjudged) outcomes.push({ text: `Not tested: “${text}”`, look: 'plain' });
   if (error) return [...outcomes, { text: `Line ${error.line}: ${error.message}`, look: 'harm' }];
   if (ending !== 'hang' || outcomes.some(({ look }) => look === 'harm')) return outcomes;
   const names = [...new Set(waiting.map(({ who }) => nameOf(who)))];

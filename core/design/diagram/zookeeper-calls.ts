@@ -88,7 +88,8 @@ function replyRows(marks: readonly MarkAt<'zk'>[], packets: readonly Packet[]): 
     if (step === 'request' || !text) return [];
     const packet = arrivals.before(`${who} ${atMs}`, seq)?.packet;
     // The client makes up some errors, such as ConnectionLoss.
-    if (!packet || packet.operation === 'ping') return noteAt(mark, step === 'error' ? 'wait' : 'plain', text);
+    if (!packet || packet.operation === 'ping' || text === 'ConnectionLoss')
+      return noteAt(mark, step === 'error' ? 'wait' : 'plain', text);
     return carried(packet, mark, { text, look: replyLooks[step], isReply: step !== 'notification' });
   });
 }

@@ -135,6 +135,7 @@ async function runOf(what: string, options: Options): Promise<ResolvedRun | Play
     return withProgress((bar) => resolveRun({ lesson: what, ...changes, simulate: simulateShowing(bar) }));
   if (isTraceFile(what)) {
     const trace = asUsage(`${what}, `, () => readTrace(fileText(what, fileBytes(what, largestTraceMb))), TraceError);
+    if (trace.header.design) return (await import('./design-trace.ts')).playDesignTrace(what, trace);
     return asUsage(`${what}: `, () => resolveRun({ trace, ...changes }), UsageError);
   }
   const { isDesign, locationOf, readContent, readFigureText } = await import('../docs/text-file.ts');

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -64,6 +66,19 @@ test.each(['run --on 127.0.0.1:1', 'run --seed 1', 'break --another', 'figure --
     expect([exit, stderr]).toEqual([2, expect.stringMatching(/^zootrope: --\w+ does not apply to a design.*\n$/)]);
   },
 );
+
+test.each([
+  ["at('1s', () => fault.kill(zk));", /real\.js:8: A real run can’t kill your ZooKeeper/],
+  ["fault.pause(zk, '1s');", /real\.js:8: A real run can’t pause your ZooKeeper/],
+  ["at(0, bo, () => sleep('2h'));", /would take 2\sh/],
+])('--on refuses %s before it connects', async (line, message) => {
+  const file = saved('real.js', `${lastSeat}\nconst zk = zookeeper();\n${line}`);
+  const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  const { exit, stderr } = await callZootrope('run', file, '--on', `127.0.0.1:${port}`).finally(() => server.close());
+  expect([exit, stderr.split('\n')]).toEqual([2, [expect.stringMatching(message), '']]);
+});
 
 test('Node never evaluates a design, even one that is named as a machine', async () => {
   const mark = join(folder, 'mark');

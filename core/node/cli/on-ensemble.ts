@@ -47,6 +47,7 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
   const stop = new AbortController();
   const interruption = catchInterruption();
   interruption.signal.addEventListener('abort', () => stop.abort());
+  if (interruption.signal.aborted) stop.abort();
   const failure = new AbortController();
   const fail = (error: Error) => {
     failure.abort(error);

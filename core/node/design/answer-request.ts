@@ -1,11 +1,15 @@
 import type { Design } from '../../design/design.ts';
 import { designSequence } from '../../design/diagram/design-sequence.ts';
 import { loadDesign } from '../../design/load-design.ts';
+import { judgeRealDesign } from '../../design/real/judge-real-design.ts';
+import { realPlanOf } from '../../design/real/real-plan.ts';
 import { searchDesign } from '../../design/search/search-design.ts';
+import type { ProcessHistory, ProgramEffect } from '../../machines/program/protocol.ts';
+import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { ProgramError } from '../../sandbox/program-error.ts';
 import { openDesignSandbox } from '../sandbox.ts';
 import { startComputeClock, watchedStep } from '../wire/blocking-thread.ts';
-import { type DesignReport, type DesignRequest, mistakeReport, type SearchSlice } from './design-report.ts';
+import { type DesignRequest, mistakeReport, type SearchSlice } from './design-report.ts';
 import { reportDesign } from './report-design.ts';
 
 /** For code that is slow at every step. It applies to all runs as written together, and to each run of a search. */
@@ -15,12 +19,22 @@ const sliceMs = 100;
 let computedMs = startComputeClock();
 /** Of the design that ran last. It does nothing until a slice is asked for. */
 let search: ReturnType<typeof searchDesign> | undefined;
+/** Also of that design. */
+let sandbox: Sandbox;
+/** By the number of a real run's turn. */
+const histories: ProcessHistory[] = [];
 
-export async function answerRequest(request: DesignRequest): Promise<DesignReport | SearchSlice> {
+export async function answerRequest(request: DesignRequest): Promise<object> {
   computedMs = startComputeClock();
   try {
     if (request.type === 'search') return nextSlice(search!);
+    if (request.type === 'turn') return takeTurn(request);
     const design = await openDesign(request.code);
+    if (request.type === 'plan') return design.cases.map(({ asWritten }) => realPlanOf(asWritten));
+    if (request.type === 'judge') {
+      const real = judgeRealDesign(design, request.trace);
+      return 'altered' in real ? real : { ...reportDesign(real), comparison: real.comparison };
+    }
     search = searchDesign(design);
     return reportDesign(design);
   } catch (error) {
@@ -30,7 +44,7 @@ export async function answerRequest(request: DesignRequest): Promise<DesignRepor
 }
 
 async function openDesign(code: string): Promise<Design> {
-  const sandbox = await openDesignSandbox();
+  sandbox = await openDesignSandbox();
   sandbox.aroundTurn = (turn) => {
     if (computedMs() < computeLimitMs) return watchedStep(turn);
     throw new ProgramError(
@@ -39,6 +53,12 @@ async function openDesign(code: string): Promise<Design> {
     );
   };
   return loadDesign(sandbox, code);
+}
+
+function takeTurn({ number, earlier, setup, event }: DesignRequest & { type: 'turn' }): ProgramEffect[] {
+  if (number === 0) sandbox.reset();
+  histories[number] = { event, earlier: earlier === null ? null : histories[earlier]! };
+  return sandbox.runTurn(setup, histories[number]);
 }
 
 function nextSlice(runs: ReturnType<typeof searchDesign>): SearchSlice {

@@ -1,8 +1,11 @@
+import type { Comparison } from '../../check/comparison.ts';
 import type { Design, DesignDiagnostic, DesignFinding } from '../../design/design.ts';
 import type { DesignLog } from '../../design/logs-of.ts';
 import type { DesignCounterexample, DesignSearch } from '../../design/search/search-design.ts';
 import type { Sequence } from '../../frame/sequence/sequence.ts';
-import type { DesignClaim } from '../../machines/program/design-protocol.ts';
+import type { DesignClaim, DesignSetup } from '../../machines/program/design-protocol.ts';
+import type { ProgramEvent } from '../../machines/program/protocol.ts';
+import type { Trace } from '../../trace/record.ts';
 
 /** What commands and fences show of a design. It is plain data, since it comes from another thread. */
 export interface DesignReport extends Pick<Design, 'warnings'> {
@@ -15,13 +18,21 @@ export interface DesignReport extends Pick<Design, 'warnings'> {
   logs: DesignLog[];
   /** Absent after a mistake. */
   sequence?: Sequence;
+  /** Only for a run on a real ZooKeeper. */
+  comparison?: Comparison;
 }
 
 export function mistakeReport({ line = 1, message }: { line?: number | undefined; message: string }): DesignReport {
   return { mistake: { line, message }, claims: [], findings: [], warnings: [], logs: [] };
 }
 
-export type DesignRequest = { type: 'run'; code: string } | { type: 'search' };
+export type DesignRequest =
+  | { type: 'run'; code: string }
+  | { type: 'search' }
+  | { type: 'plan'; code: string }
+  /** The turns of a real run are numbered from 0. `earlier` is the previous one of the same process. */
+  | { type: 'turn'; number: number; earlier: number | null; setup: DesignSetup; event: ProgramEvent }
+  | { type: 'judge'; code: string; trace: Trace };
 
 /** A search so far. */
 export interface SearchSlice extends Omit<DesignSearch, 'counterexample'> {

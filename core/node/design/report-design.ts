@@ -1,10 +1,10 @@
-import type { Design } from '../../design/design.ts';
+import type { CaseRun, Design } from '../../design/design.ts';
 import { designSequence } from '../../design/diagram/design-sequence.ts';
 import { logsOf } from '../../design/logs-of.ts';
 import type { DesignClaim } from '../../machines/program/design-protocol.ts';
 import type { DesignReport } from './design-report.ts';
 
-export function reportDesign(design: Design): DesignReport {
+export function reportDesign(design: Design<CaseRun>): DesignReport {
   const { cases, findings, warnings } = design;
   const sequence = designSequence(cases.map(({ asWritten }) => asWritten));
   const logs = cases.flatMap(({ asWritten, title }) => logsOf(asWritten, title));
@@ -13,7 +13,7 @@ export function reportDesign(design: Design): DesignReport {
 
 const keyOf = ({ line, kind, text }: DesignClaim): string => `${line} ${kind} ${text}`;
 
-function claimsOf({ cases }: Design): DesignReport['claims'] {
+function claimsOf({ cases }: Design<CaseRun>): DesignReport['claims'] {
   const made = cases.flatMap(({ plan }) => plan.claims);
   const judged = cases.flatMap(({ asWritten }) => asWritten.claims);
   const distinct = new Map(made.map((claim) => [keyOf(claim), claim]));

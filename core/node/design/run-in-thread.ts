@@ -3,6 +3,12 @@
  * interrupt a loop inside one of its built-in functions.
  */
 import type { DesignDiagnostic } from '../../design/design.ts';
+import type { AlteredTrace } from '../../design/real/judge-real-design.ts';
+import type { RealPlan } from '../../design/real/real-plan.ts';
+import type { ParticipantEffect, RunDesignTurn } from '../../machines/program/design-protocol.ts';
+import type { ProcessHistory } from '../../machines/program/protocol.ts';
+import { ProgramError } from '../../sandbox/program-error.ts';
+import type { Trace } from '../../trace/record.ts';
 import { blockingThread } from '../wire/blocking-thread.ts';
 import { startThread } from '../wire/chunks.ts';
 import { type DesignReport, type DesignRequest, mistakeReport, type SearchSlice } from './design-report.ts';
@@ -29,6 +35,33 @@ export function* searchInThread(): Generator<SearchSlice, SearchSlice | Refusal>
     if ('mistake' in slice || slice.hasEnded) return slice;
     yield slice;
   }
+}
+
+/** Simulates a design, to prepare a real run of each case. @throws {ProgramError} */
+export function planInThread(code: string): RealPlan[] {
+  return askOrThrow({ type: 'plan', code }) as RealPlan[];
+}
+
+/** @returns what runs the code of the design that was planned last, for one run. It throws a ProgramError at a limit. */
+export function turnsInThread(): RunDesignTurn {
+  const numbers = new Map<ProcessHistory, number>();
+  return (setup, history) => {
+    const number = numbers.size;
+    const earlier = history.earlier && numbers.get(history.earlier)!;
+    numbers.set(history, number);
+    return askOrThrow({ type: 'turn', number, earlier, setup, event: history.event }) as ParticipantEffect[];
+  };
+}
+
+/** @throws {ProgramError} */
+export function judgeInThread(trace: Trace): DesignReport | AlteredTrace {
+  return askOrThrow({ type: 'judge', code: trace.header.design!.code, trace }) as DesignReport | AlteredTrace;
+}
+
+function askOrThrow(request: DesignRequest): unknown {
+  const answer = ask(request) as Partial<Refusal>;
+  if (answer.mistake) throw new ProgramError(answer.mistake.message, 'code', answer.mistake.line);
+  return answer;
 }
 
 function ask(request: DesignRequest): unknown {

@@ -82,7 +82,8 @@ function deletes(request: Request, path: string): boolean {
 
 /** @returns when a request left for the server: a partition holds it back until it heals. */
 function releasedMs(send: SendRecord, trace: Trace): number {
-  let atMs = send.atMs;
+  // Only a request that a fault has delayed has an arrival.
+  let { atMs } = recordsOfKind(trace, 'arrive').findLast(({ cause }) => cause === send.seq) ?? send;
   for (const record of faultRecordsOf(trace)) {
     const parties = affectedBy(record);
     const isCutOff =

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { designFragment, maxLinkedCharacters } from '../../address/design-link.ts';
   import Editor from '../../exercise/Editor.svelte';
+  import DropTrace from '../trace/DropTrace.svelte';
   import LanguageSwitch from '../write/LanguageSwitch.svelte';
   import ShareButtons from '../write/ShareButtons.svelte';
   import { DesignRunner } from './design-runner.svelte.ts';
@@ -12,7 +13,7 @@
   import type { OpenDesign } from './open-design.svelte.ts';
   import Picker from './Picker.svelte';
   import Verdict from './Verdict.svelte';
-  import { verdictOf } from './verdict-of.ts';
+  import { marksOf, verdictOf } from './verdict-of.ts';
 
   const { design }: { design: OpenDesign } = $props();
   const runner = new DesignRunner();
@@ -31,14 +32,7 @@
   const currentLine = $derived(
     step === undefined || isStale || runner.isPending ? undefined : shown?.sequence.rows[step]?.line,
   );
-  /** The editor shows the last mark of a line, and the notes begin with the most serious. */
-  const marks = $derived(
-    verdict.notes
-      .flatMap(({ kind, line, message }) =>
-        line ? [{ kind, line, text: kind === 'harm' ? '✗ fails here' : message }] : [],
-      )
-      .reverse(),
-  );
+  const marks = $derived(marksOf(verdict));
 
   $effect(() => {
     void edition;
@@ -76,6 +70,8 @@
   onpopstate={() => design.followAddress()}
   onbeforeunload={(event) => design.isUnsaved && event.preventDefault()}
 />
+
+<DropTrace />
 
 <div class="design">
   <div class="stack">

@@ -1,5 +1,6 @@
 import { askSandbox, StuckError } from '../../sandbox/ask-sandbox.ts';
-import { createWorker, failureMessage } from '../../worker.ts';
+import { failureMessage } from '../../worker.ts';
+import { designWorker } from './design-worker.ts';
 import type { DesignJob, DesignReply, MistakeReply, SearchReply, WrittenReply } from './replies.ts';
 
 const typingPauseMs = 150;
@@ -12,10 +13,6 @@ interface PageSearch {
   /** What stopped it, if the reader didn't. */
   mistake?: MistakeReply | undefined;
 }
-
-const worker = createWorker<DesignJob, DesignReply>(
-  () => new Worker(new URL('./design.worker.ts', import.meta.url), { type: 'module' }),
-);
 
 /** The page's side of the worker. It runs one job at a time, and only the latest job's replies count. */
 export class DesignRunner {
@@ -80,10 +77,11 @@ export class DesignRunner {
 
   async #ask(job: DesignJob, signal: AbortSignal): Promise<void> {
     try {
-      for await (const reply of askSandbox(worker, job, signal)) this.#receive(job, reply);
+      for await (const reply of askSandbox(designWorker, job, signal))
+        if (reply.is !== 'real') this.#receive(job, reply);
     } catch (error) {
       if (signal.aborted) return;
-      worker.stop();
+      designWorker.stop();
       const message =
         error instanceof StuckError
           ? `${error.message} Look for a slow regular expression, or a huge array or string.`

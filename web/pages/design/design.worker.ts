@@ -7,6 +7,7 @@ import { openSandbox, type Sandbox } from '../../../core/sandbox/sandbox.ts';
 import type { Design } from '../../../core/design/design.ts';
 import { compileQuickJs } from '../../sandbox/compile-quickjs.ts';
 import { onJob } from '../../worker.ts';
+import type { RealReply } from './real-reply.ts';
 import { type DesignJob, type DesignReply, searchReply, writtenReply } from './replies.ts';
 
 const progressEveryMs = 100;
@@ -27,14 +28,16 @@ function search(design: Design, reply: (reply: DesignReply) => void): void {
   reply(searchReply(step.value));
 }
 
-onJob<DesignJob, DesignReply>(async ({ is, code }, reply) => {
+onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, trace }, reply) => {
   const opening = spare ?? open();
   spare = undefined;
   const sandbox = await opening;
+  const real = trace && (await import('./real-reply.ts'));
   reply({ is: 'started' });
   try {
     const design = loadDesign(sandbox, code);
-    if (is === 'draw') reply(writtenReply(design));
+    if (real) reply(real.realReply(design, trace));
+    else if (is === 'draw') reply(writtenReply(design));
     else search(design, reply);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;

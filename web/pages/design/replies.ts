@@ -1,14 +1,17 @@
 /** What the worker sends to the page. Traces stay behind: they are large, and the page needs only their diagrams. */
-import type { Design, DesignDiagnostic, DesignRun } from '../../../core/design/design.ts';
+import type { CaseRun, Design, DesignDiagnostic, DesignRun } from '../../../core/design/design.ts';
 import { designSequence } from '../../../core/design/diagram/design-sequence.ts';
 import { logsOf } from '../../../core/design/logs-of.ts';
 import type { DesignCounterexample, DesignSearch } from '../../../core/design/search/search-design.ts';
 import { excerptAtRow } from '../../../core/frame/sequence/excerpt.ts';
 import type { Sequence } from '../../../core/frame/sequence/sequence.ts';
+import type { Trace } from '../../../core/trace/record.ts';
 
 export interface DesignJob {
   is: 'draw' | 'search';
   code: string;
+  /** A real run of that code, which is drawn too. */
+  trace?: Trace;
 }
 
 export type DesignReply = { is: 'started' } | MistakeReply | WrittenReply | SearchReply;
@@ -34,7 +37,7 @@ export interface SearchReply extends Pick<DesignSearch, 'runs' | 'part' | 'summa
   found?: DrawnRuns & Pick<DesignCounterexample, 'heading' | 'message' | 'line' | 'lines'>;
 }
 
-export function writtenReply({ cases, findings, warnings }: Design): WrittenReply {
+export function writtenReply({ cases, findings, warnings }: Design<CaseRun>): WrittenReply {
   return {
     is: 'written',
     sequence: excerptAtRow(designSequence(cases.map(({ asWritten }) => asWritten))),

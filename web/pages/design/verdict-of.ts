@@ -45,12 +45,21 @@ export function verdictOf({ written, mistake, search }: RunnerState): PageVerdic
   };
 }
 
-function writtenVerdict({ findings, warnings, claims }: WrittenReply): PageVerdict {
+/** The editor shows the last mark of a line, and the notes begin with the most serious. */
+export function marksOf({ notes }: PageVerdict): { kind: LineNote['kind']; line: number; text: string }[] {
+  return notes
+    .flatMap(({ kind, line, message }) =>
+      line ? [{ kind, line, text: kind === 'harm' ? '✗ fails here' : message }] : [],
+    )
+    .reverse();
+}
+
+export function writtenVerdict({ findings, warnings, claims }: WrittenReply, where = 'as written'): PageVerdict {
   const notes = [
     ...findings.map((finding): LineNote => ({ ...finding, kind: finding.kind === 'untested' ? 'fault' : 'harm' })),
     ...warnings.map((warning): LineNote => ({ ...warning, kind: 'fault' })),
   ];
-  if (findings.some(({ kind }) => kind !== 'untested')) return { mark: 'harm', heading: 'It fails as written.', notes };
+  if (findings.some(({ kind }) => kind !== 'untested')) return { mark: 'harm', heading: `It fails ${where}.`, notes };
   if (findings.length > 0) return { mark: 'waits', heading: 'Not tested.', notes };
   if (claims.length === 0)
     return {
@@ -63,7 +72,7 @@ function writtenVerdict({ findings, warnings, claims }: WrittenReply): PageVerdi
     return { mark: 'waits', heading: 'It shows the bug, as claimed.', notes };
   return {
     mark: 'holds',
-    heading: 'It passes as written.',
+    heading: `It passes ${where}.`,
     hint: '“Break it” tries other timings, lost messages and crashes.',
     notes,
   };

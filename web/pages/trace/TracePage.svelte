@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
+  import type { OpenedDesign } from '../design/open-design-trace.ts';
   import ChooseTrace from './ChooseTrace.svelte';
   import { handedOver } from './hand-over.ts';
   import type { TraceReply } from './opened-trace.ts';
@@ -13,6 +14,7 @@
   );
   let file = $state.raw<File>();
   let found = $state.raw<TraceReply>({});
+  let design = $state.raw<OpenedDesign>();
   let problem = $state('');
 
   onMount(() => {
@@ -29,6 +31,8 @@
     }
     try {
       for await (const reply of ask(worker, file, signal)) found = { ...found, ...reply };
+      if (found.designTrace)
+        design = await (await import('../design/open-design-trace.ts')).openDesignTrace(found.designTrace, signal);
     } catch (error) {
       problem = `${found.opened ? 'The simulation failed' : `${file.name} can’t be opened`}: ${failureMessage(error)}.`;
     } finally {
@@ -37,7 +41,9 @@
   }
 </script>
 
-{#if file && found.opened}
+{#if file && design}
+  <design.View name={file.name} code={design.code} runs={design.runs} />
+{:else if file && found.opened}
   <TraceDebugger name={file.name} opened={found.opened} simulated={found.simulated} {problem} />
 {:else if fileKey !== null && !problem}
   <main><p role="status">Reading {file?.name ?? 'the trace'} …</p></main>

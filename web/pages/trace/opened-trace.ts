@@ -1,6 +1,6 @@
 import type { Comparison } from '../../../core/check/comparison.ts';
 import type { DebuggedRun } from '../../../core/stage/debugged-run.ts';
-import type { TraceHeader } from '../../../core/trace/record.ts';
+import type { Trace, TraceHeader } from '../../../core/trace/record.ts';
 
 export interface ShownRun extends DebuggedRun {
   /** Its outcome or verdict. The first part names what went wrong, and may be empty. */
@@ -30,6 +30,8 @@ export interface TraceReading {
 }
 
 export interface TraceReply {
+  /** Judging it takes the sandbox, which another worker has. */
+  designTrace?: Trace;
   opened?: OpenedTrace;
   simulated?: ComparedSimulation;
 }
