@@ -13,9 +13,13 @@ import { storyEventsIn } from './story.ts';
 
 export function joinComparisons(parts: readonly Comparison[]): Comparison {
   const answers = parts.map(({ agrees }) => agrees);
+  const notable = parts.filter(({ agrees }) => parts.length === 1 || agrees !== true);
   return {
     agrees: answers.includes(false) ? false : answers.includes(null) ? null : true,
-    says: parts.map(({ says }) => says).join(' '),
+    says:
+      notable.length > 0
+        ? notable.map(({ says }) => says).join(' ')
+        : 'The real run agrees with the simulation in every case.',
     claims: parts.flatMap(({ claims }) => claims),
     events: parts.flatMap(({ events }) => events),
     reasons: [...new Set(parts.flatMap(({ reasons }) => reasons))],

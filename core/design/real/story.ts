@@ -20,12 +20,19 @@ export interface StoryEvent {
   isKey: boolean;
 }
 
+const processChanges: Readonly<Record<string, string>> = {
+  'kill begins': 'crashes',
+  'kill ends': 'restarts',
+  'pause begins': 'freezes',
+  'pause ends': 'wakes up',
+};
+
 export function storyEventsIn(plan: DesignPlan, record: TraceRecord): StoryEvent[] {
   const who = participantOf(record.actor);
   if (who === narrator) return [];
   const { atMs } = record;
-  if (record.kind === 'fault' && record.change === 'begins' && record.fault.type !== 'partition')
-    return [{ who, atMs, text: record.fault.type === 'kill' ? 'crashes' : 'freezes', isKey: true }];
+  const change = record.kind === 'fault' && processChanges[`${record.fault.type} ${record.change}`];
+  if (change) return [{ who, atMs, text: change, isKey: true }];
   return codeEffects(record).flatMap((effect) => {
     const text = describeEffect(plan, effect);
     return text === undefined ? [] : { who, atMs, text, isKey: effect.type === 'marked' && isKey(effect.mark) };

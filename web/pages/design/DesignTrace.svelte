@@ -21,6 +21,8 @@
   let editor = $state<ReturnType<typeof Editor>>();
 
   const shown = $derived(isReal ? runs.real : runs.simulated);
+  /** The page has its own label. */
+  const sequence = $derived({ ...shown.sequence, heading: undefined });
   const verdict = $derived(writtenVerdict(shown, isReal ? 'on a real ZooKeeper' : 'in simulation'));
   const currentLine = $derived(step === undefined ? undefined : shown.sequence.rows[step]?.line);
 
@@ -42,8 +44,8 @@
       <b>{isReal ? 'Recorded on a real ZooKeeper' : 'Simulated for comparison'}</b> · {name}
     </p>
     <h1 data-mark={verdict.mark}>{verdict.heading}</h1>
+    <p class="muted">{runs.comparison.says}</p>
     <div class="notes">
-      <p class="muted">{runs.comparison.says}</p>
       <Notes notes={[...verdict.notes, ...shown.logs]} online={goToLine} />
     </div>
     <div class="actions row wrap no-print">
@@ -54,7 +56,7 @@
     </div>
     <Diagram
       bind:step
-      sequence={shown.sequence}
+      {sequence}
       title={titleOf(code)}
       isStale={false}
       source={currentLine ? code.split('\n')[currentLine - 1] : undefined}

@@ -149,7 +149,12 @@
     width: var(--width);
     display: grid;
   }
+  /* Explore gives every button a box. */
   button {
+    min-height: 0;
+    border: 0;
+    border-radius: 0;
+    background: none;
     outline-offset: -3px;
   }
   button:hover {

@@ -34,6 +34,9 @@
   button {
     flex: none;
     min-height: 26px;
+    border: 0;
+    padding: 0;
+    background: none;
     font-weight: 600;
     outline-offset: -2px;
   }
