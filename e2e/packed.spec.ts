@@ -335,6 +335,34 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
   rmSync(folder, { recursive: true });
 });
 
+test(
+  'the service answers by request, and takes a page’s own, as its guide says',
+  { tag: '@long' },
+  async ({ launchOptions }) => {
+    const folder = installed();
+    link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', 'playwright');
+    cpSync(join(repository, 'e2e/fixtures/playwright/page-requests'), folder, { recursive: true });
+    const guide = readFileSync(join(folder, 'node_modules/zootrope/docs/testing-calls.md'), 'utf8');
+    const exampleOf = (heading: string) => /```\w+\n(.*?)```/s.exec(guide.split(`# ${heading}\n`)[1]!)![1]!;
+    const site = await servePage({ '/checkout': readFileSync(join(folder, 'checkout.html')) }, '');
+    const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
+    const files = {
+      'playwright.config.mjs': `export default ${JSON.stringify(config)};`,
+      'pay.spec.ts': exampleOf('From a page'),
+      'resume.mjs': exampleOf('Answer by request'),
+      'types.mts': `import { startService, type TestServiceOptions } from 'zootrope/testing';
+      export const api = await startService('', { answer: ({ url }) => url, chunks: ({ body }) => [body] });
+      export const start = (options: TestServiceOptions) => startService(options.chunks!.join(), options);`,
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+    const results = await runPlaywright(folder, []).finally(() => site.close());
+    expect(results).toMatchObject(Array(3).fill({ status: 'passed', errors: [] }));
+    expect(execFileSync(process.execPath, ['resume.mjs'], { cwd: folder, encoding: 'utf8' })).toBe('2\n');
+    expect(typeErrors(folder, '--declaration', 'pay.spec.ts', 'types.mts')).toBe('');
+    rmSync(folder, { recursive: true });
+  },
+);
+
 for (const command of ['serve', 'site'])
   test(`killing npx ends \`zootrope ${command}\`, though a connection is open`, { tag: '@long' }, async () => {
     const folder = installed();
