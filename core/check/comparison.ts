@@ -50,7 +50,7 @@ export function compareRuns(claims: Comparison['claims'], simulated: ComparedRun
   const reasons = [otherTimeout, otherTick, otherBackoff, otherOrder, blindSpot].flatMap(
     (find) => find(simulated.trace, real.trace) ?? [],
   );
-  if (reasons.length === 0 && (differing > 0 || events.some(isUnpaired)))
+  if (reasons.length === 0 && (differing > 0 || (!isStopped && events.some(isUnpaired))))
     reasons.push('The likely reason is timing: real messages and timers take other times than simulated ones.');
   return { agrees, says, claims, events, reasons };
 }

@@ -25,13 +25,18 @@ export function judgeRealRun(trace: Trace, { draws = true }: Pick<RunOptions, 'd
   const { setup, run, injected } = played;
   const timesMs = script.expects.map(({ claim }) => timeNeeded(claim, setup));
   // As in simulation, an expectation about a later time doesn't change what the others count.
-  const storyMs = realPlanOf(script, setup, injected, trace).endMs;
-  const isExtended = storyMs < Math.min(run.endMs, Math.max(...timesMs));
-  const story = isExtended ? runIn(upTo(trace, storyMs, 'time'), setup) : run;
+  const plan = realPlanOf(script, setup, injected, trace);
+  const isExtended = plan.endMs < Math.min(run.endMs, Math.max(...timesMs));
+  const shorter = isExtended ? runIn(upTo(trace, plan.endMs, 'time'), setup) : undefined;
+  const story = shorter && !cutOf(shorter, plan, injected) ? shorter : run;
   const judged = judgeRun({
     ...played,
     script,
-    evidence: timesMs.map((timeMs) => ({ run: timeMs > storyMs ? run : story, setup, cut: cutBefore(timeMs, played) })),
+    evidence: timesMs.map((timeMs) => ({
+      run: timeMs > story.endMs ? run : story,
+      setup,
+      cut: cutBefore(timeMs, played),
+    })),
     extended: () => undefined,
     ...(draws && { draw: (judge) => drawPlayed(script, played, judge) }),
   });

@@ -1,7 +1,7 @@
 /** Compares a lesson's run on a real ZooKeeper with its simulation, by what the clients saw: such a run has no observer. */
 import { compareRuns, type Comparison, type KeyEvent } from '../../core/check/comparison.ts';
 import { grantsOf, termsIn } from '../../core/facts/holdings.ts';
-import { stepsWith } from '../../core/facts/steps.ts';
+import { isComplete, stepsWith } from '../../core/facts/steps.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 import { capitalize } from '../../core/text/sentence.ts';
 import type { Trace, TraceHeader } from '../../core/trace/record.ts';
@@ -12,7 +12,7 @@ import { type Choices, headerOf, scenarioOf, verdicts } from './run.ts';
 
 /** The simulated ensemble has as many servers as the real one, since the clients and the faults count on that. */
 export function simulationFor(
-  { header: { servers = 1 } }: Trace,
+  { servers = 1 }: Pick<TraceHeader, 'servers'>,
   lesson: Model,
   choices: Choices,
 ): { header: TraceHeader; scenario: Scenario } {
@@ -31,23 +31,30 @@ export function compareLessonRuns(lesson: Model, variant: Variant, simulated: Tr
     simulated: expected[at]!.verdict,
     real: verdict,
   }));
-  const sideOf = (trace: Trace) => ({ trace, events: keyEventsOf(lesson, trace) });
+  // Facts sum up a whole run, so those of a part can't be compared with them.
+  const sideOf = (trace: Trace) => ({
+    trace,
+    events: [...clientEvents(trace), ...(isComplete(real) ? timedFacts(lesson, trace) : [])],
+  });
   return compareRuns(claims, sideOf(simulated), sideOf(real));
 }
 
-function keyEventsOf(lesson: Model, trace: Trace): KeyEvent[] {
+function clientEvents(trace: Trace): KeyEvent[] {
   const terms = termsIn(trace).map((term) => ({ text: `${who(term.who)} leads`, atMs: term.atMs }));
   const grants = grantsOf(trace).map(({ step }) => ({ text: `${who(step.actor)} gets the lock`, atMs: step.atMs }));
   const expiries = stepsWith(trace, 'expired', 'session').map(({ actor, atMs }) => ({
     text: `${who(actor)} learns that the session has expired`,
     atMs,
   }));
-  // A fact reads `Late write: yes, at 22 s`. That of an expiry has the server's time in one run, and the client's in the other.
-  const facts = whatHappened(lesson, trace).facts.flatMap(({ id, says, atMs }) =>
-    atMs === undefined || id === 'expired' ? [] : { text: /^[^:]*(?:: no\b)?/.exec(says)![0], atMs },
-  );
-  return [...(terms.length > 0 ? terms : grants), ...expiries, ...facts].map(({ text, atMs }) => ({
+  return [...(terms.length > 0 ? terms : grants), ...expiries].map(({ text, atMs }) => ({
     text: capitalize(text),
     atMs,
   }));
+}
+
+/** A fact reads `Late write: yes, at 22 s`. That of an expiry has the server's time in one run, and the client's in the other. */
+function timedFacts(lesson: Model, trace: Trace): KeyEvent[] {
+  return whatHappened(lesson, trace).facts.flatMap(({ id, says, atMs }) =>
+    atMs === undefined || id === 'expired' ? [] : { text: /^[^:]*(?:: no\b)?/.exec(says)![0], atMs },
+  );
 }

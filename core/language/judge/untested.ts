@@ -88,11 +88,7 @@ const stopCodes: Partial<Record<CutShort['limit'], Untested['code']>> = {
   observer: 'unobserved',
 };
 
-/** @returns the lines of which a real run knows nothing: they neither hold nor fail. */
-export function unknownLines({ untested }: Pick<Coverage, 'untested'>): number[] {
-  return untested.filter(isUnknown).map(({ line }) => line);
-}
-
+/** Whether a real run knows nothing of the line, which then neither holds nor fails. */
 export const isUnknown = ({ code }: Untested): boolean => code === 'interrupted' || code === 'unobserved';
 
 const limits = {

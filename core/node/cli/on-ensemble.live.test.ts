@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -173,6 +173,16 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
         expect(await below()).toEqual([]);
       },
     );
+
+    test('two runs of a text at once need them too, and don’t meet', { tags: 'long' }, async () => {
+      const text = join(folder, 'alone.txt');
+      writeFileSync(text, 'ana takes /lock, works 3 s\nexpect ana holds the lock');
+      const run = (...auth: string[]) => zootrope('run', text, '--steps', '--on', server + home, ...auth);
+      const alone = { exit: 0, stderr: '', stdout: expect.stringContaining('the znode lock-0000') };
+      const runs = await Promise.all([run('--auth', credentials), run('--auth', credentials), run()]);
+      expect(runs).toMatchObject([alone, alone, { exit: 3, stderr: expect.stringMatching(/^zootrope: NoAuth.*\n$/) }]);
+      expect(await below()).toEqual([]);
+    });
 
     test('credentials may come from the environment', { tags: 'long' }, async () => {
       vi.stubEnv('ZOOTROPE_AUTH', credentials);

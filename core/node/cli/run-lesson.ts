@@ -6,6 +6,8 @@ import { lessons } from '../../../lessons/index.ts';
 import { primerModels } from '../../../lessons/primer-models.ts';
 import { isSet, namedBy } from '../../../lessons/extras/playground/set.ts';
 import { allSets } from '../../../lessons/extras/playground/sets.ts';
+import type { Comparison } from '../../check/comparison.ts';
+import { endMsOf } from '../../facts/steps.ts';
 import { formatCount } from '../../text/count.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { UsageError } from '../../text/usage-error.ts';
@@ -32,14 +34,11 @@ export async function runLesson(what: string, options: Options): Promise<number>
   const servers = on === 'sim' ? undefined : readOnOption(on).servers.length;
   const decisions = readDecisions(lesson, { variant, knobs }, decide, servers);
   const choices = choose(lesson, { variant, seed: options.seed, knobs, decisions });
-  const trace = on === 'sim' ? simulated(lesson, choices, out) : await live(lesson, choices, on, options);
+  const real = on === 'sim' ? undefined : await live(lesson, choices, on, options);
+  const trace = real?.trace ?? simulated(lesson, choices, out);
   const output = out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout';
   const stage = options.steps ? (await import('../../../lessons/kit/stage.ts')).stageFor(lesson, trace) : undefined;
-  const real =
-    on === 'sim'
-      ? undefined
-      : { comparison: compareLessonRuns(lesson, choices.variant, simulatedLike(trace, lesson, choices), trace), out };
-  return report(lesson, choices.variant, trace, json, output, stage?.steps, real);
+  return report(lesson, choices.variant, trace, json, output, stage?.steps, real && { ...real, out });
 }
 
 /** `--set` can't change the knobs that the full size fixes. */
@@ -86,21 +85,25 @@ function simulated(lesson: Model, choices: Choices, out: string | undefined): Tr
   }
 }
 
-function simulatedLike(real: Trace, lesson: Model, choices: Choices): Trace {
-  return withProgress((bar) => simulateShowing(bar)(simulationFor(real, lesson, choices)));
-}
-
-function live(lesson: Model, choices: Choices, on: string, options: Options): Promise<Trace> {
+async function live(
+  lesson: Model,
+  choices: Choices,
+  on: string,
+  options: Options,
+): Promise<{ trace: Trace; comparison: Comparison }> {
   if (choices.decisions.some(({ type }) => type === 'drop' || type === 'delay' || type === 'twice'))
     throw new UsageError('drop, delay and twice work only in simulation: leave out --on or --decide');
   const target = readOnOption(on);
   const servers = target.servers.length;
   const scenario = scenarioOf(lesson, choices, { servers });
   for (const fault of scenario.faults) refuseUnsupported(fault, serverNames(servers));
-  return onEnsemble(target, options, {
+  const simulation = withProgress((bar) => simulateShowing(bar)(simulationFor({ servers }, lesson, choices)));
+  const trace = await onEnsemble(target, options, {
+    expectedMs: endMsOf(simulation),
     sessionTimeoutMs: choices.knobs['sessionTimeoutMs'] ?? 10_000,
     callers: choices.knobs['callers'],
     headerIn: (environment) => headerOf(lesson, choices, environment),
     play: (run) => runLive({ ...run, scenario }),
   });
+  return { trace, comparison: compareLessonRuns(lesson, choices.variant, simulation, trace) };
 }

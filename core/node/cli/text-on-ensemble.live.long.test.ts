@@ -153,6 +153,7 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
     await Promise.all(
       [
         lateWrite,
+        `${lateWrite}\n3 s after ana holds the lock: pause ana for 1 s`,
         `${twoWriters}\n3 servers\nwhen ana writes: partition ana for 14 s\nexpect ana expires\nexpect bo never expires`,
         `${twoWriters}\n1 s after ana holds the lock: expire ana\nexpect a write without the lock`,
         'ana stands for leader\n3 s: bo stands for leader\n3 servers\n4 s: kill ana\nexpect bo leads',

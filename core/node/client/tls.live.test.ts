@@ -95,6 +95,14 @@ describe('TLS', needs(javaZooKeeper, findOpenSsl()), () => {
     expect(await (await client(server.hostPort, {})).exists('/run')).toBeNull();
   });
 
+  test('a text’s observer and its forced expiry use TLS too', async () => {
+    const text = join(folder, 'expire.txt');
+    writeFileSync(text, 'ana takes /lock, works 100 ms\nwhen ana holds the lock: expire ana\nexpect ana expires');
+    const run = await callZootrope('run', text, '--json', '--on', `${secure}/text`, ...flags(trusted));
+    expect([JSON.parse(run.stdout), run.stderr]).toMatchObject([{ expect: [true] }, '']);
+    expect(await (await client(server.hostPort, {})).exists('/text')).toBeNull();
+  });
+
   test('the proxy keeps the name to verify, and can lose a reply', async () => {
     const tls = contents(trusted);
     const proxy = await faultProxy(withTls(readConnectString(secure).servers, tls)[0]!);

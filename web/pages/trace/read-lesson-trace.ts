@@ -26,7 +26,7 @@ export async function readLessonTrace(trace: Trace): Promise<TraceReading> {
   return {
     opened,
     simulate() {
-      const simulated = simulate(simulationFor(trace, lesson, choices));
+      const simulated = simulate(simulationFor(trace.header, lesson, choices));
       const comparison = compareLessonRuns(lesson, choices.variant, simulated, trace);
       return { ...show(lesson, choices.variant, simulated), comparison };
     },
