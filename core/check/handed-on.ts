@@ -31,9 +31,6 @@ export function handedOn(limitMs = Infinity): Check {
 export function passedOn(limitMs = Infinity, how?: 'closed'): Check {
   return (trace) => {
     const handovers = handoversOf(trace).filter(({ from }) => how === undefined || hasClosed(from));
-    const isUnseen = ({ acquired, left }: QueueEntry) => !acquired && left?.kind === 'fault';
-    if (handovers.length === 0 && trace.header.vantage === 'client' && placesOf(trace).some(isUnseen))
-      return { verdict: 'unknown', why: 'only the server knows whether the client that was killed had the lock' };
     if (handovers.length === 0) return didNotHappen(trace, 'the lock was not handed on');
     return stalled(trace) ?? inTime(trace, handovers, limitMs);
   };

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { isServer } from '../../core/scenario/faults.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
-import orphanLock from '../orphan-lock/lesson.ts';
 import registration from '../registration/lesson.ts';
 import session from '../session/lesson.ts';
 import twoHolders from '../two-holders/lesson.ts';
@@ -17,14 +16,11 @@ function withoutServers({ header, records }: Trace): Trace {
   };
 }
 
-test.each([
-  ['gone-for-good', session, 'as-written'],
-  ['handed-on', orphanLock, 'corrected'],
-])('%s is unknown if only the server saw what became of a killed client', (id, lesson, name) => {
-  const variant = variantOf(lesson, name);
-  const trace = play(lesson, { ...choicesOf(lesson, variant), decisions: [parseDecision('kill:ana@900')!] });
-  const { claims } = compareLessonRuns(lesson, variant, trace, withoutServers(trace));
-  expect(claims.find((claim) => claim.id === id)).toMatchObject({ simulated: 'holds', real: 'unknown' });
+test('that a killed client’s session has ended is unknown without the server’s records', () => {
+  const variant = variantOf(session, 'as-written');
+  const trace = play(session, { ...choicesOf(session, variant), decisions: [parseDecision('kill:ana@900')!] });
+  const { claims } = compareLessonRuns(session, variant, trace, withoutServers(trace));
+  expect(claims[0]).toMatchObject({ id: 'gone-for-good', simulated: 'holds', real: 'unknown' });
 });
 
 test('a healthy run breaks no claim about its end, wherever it is stopped', () => {

@@ -3,10 +3,10 @@ import { draggedValue, withDragged } from '../../lessons/kit/source/finished/pic
 import type { BeatScript, ReaderPick, ScriptDrag } from '../../lessons/kit/story/story.ts';
 import { findTry, isGoalMet, isSolved, keyOfPick, optionOf, type ReaderTry } from './tries.ts';
 
-export type Comparison = Pick<ReaderTry, 'pick' | 'isTrail'>;
+export type ComparedTry = Pick<ReaderTry, 'pick' | 'isTrail'>;
 
 /** @returns the runs that are still missing around a pick, the most useful first. Each result may call for more. */
-export function comparisonsFor(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): Comparison[] {
+export function comparisonsFor(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): ComparedTry[] {
   const { drag, options } = script;
   if (!drag) return [];
   const seen = new Set(tries.map((earlier) => optionOf(script, earlier.pick)));

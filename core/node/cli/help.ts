@@ -34,8 +34,8 @@ Given a lesson or a primer, lists its variants, claims, and knobs with defaults,
 
   --json    one JSON value on standard output, with the details of every lesson, or of the one given`,
   run: `zootrope run LESSON[/VARIANT] [options]
-zootrope run FILE.txt [--seed N] [--out FILE.ndjson] [--steps] [--json]
-zootrope run DESIGN.js [--steps] [--json]
+zootrope run FILE.txt [--seed N] [--on HOST:PORT] [--out FILE.ndjson] [--steps] [--json]
+zootrope run DESIGN.js [--on HOST:PORT [--out FILE.ndjson]] [--steps] [--json]
 
 Runs a lesson and says what happened. VARIANT defaults to the lesson's first. The exit status is 1 if one of its claims
 does not hold, for example if it expects harm and none is done; --json lists every claim.

@@ -1,17 +1,14 @@
 /** `zootrope run TEXT.txt --on HOST` */
 import type { Comparison } from '../../check/comparison.ts';
-import { isEvidence } from '../../facts/steps.ts';
 import { compareTextRuns } from '../../language/compare-runs.ts';
 import { canInject, classifyTarget, describeRefusal } from '../../scenario/faults.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import type { TextLocation } from '../docs/report.ts';
 import { proofOf, type Proof } from '../../fence/prove.ts';
 import { sessionTimeoutOf } from '../../language/parse/settings.ts';
-import { isQuiet } from '../../language/play.ts';
-import { judgeRealRun, realSetupOf } from '../../language/real-run.ts';
-import type { TextRun } from '../../language/run.ts';
-import { timeNeeded } from '../../language/unjudged-run.ts';
-import { playText } from '../live/play-text.ts';
+import { judgeRealRun } from '../../language/real-run.ts';
+import type { TextRun } from '../../language/index.ts';
+import { planText, playText } from '../live/play-text.ts';
 import { readOnOption } from '../wire/servers.ts';
 import { onEnsemble } from './on-ensemble.ts';
 import type { Options } from './options.ts';
@@ -28,16 +25,13 @@ export async function proveOnEnsemble(
     throw new UsageError(
       `${place.file}:${place.firstLine + refusal.line - 1}: ${refusal.says}. Leave out --on to simulate it`,
     );
-  const { script, setup, run } = simulated as Required<TextRun>;
-  const lastMs = run.trace.records.findLast((record) => record.kind === 'step' && isEvidence(record))!.atMs;
-  const namedMs = Math.max(0, ...script.expects.map(({ claim }) => timeNeeded(claim, setup)));
-  const leastMs = setup.restMs === undefined ? namedMs : run.endMs;
+  const planned = planText(simulated);
   const trace = await onEnsemble(readOnOption(options.on!), options, {
-    sessionTimeoutMs: sessionTimeoutOf(script.settings),
-    expectedMs: Math.min(run.endMs, Math.max(leastMs, lastMs + (isQuiet(run) ? 0 : (setup.progress?.settleMs ?? 0)))),
+    sessionTimeoutMs: sessionTimeoutOf(simulated.script.settings),
+    expectedMs: planned.expectedMs,
     isIsolated: true,
-    headerIn: (environment) => ({ ...run.trace.header, text, vantage: 'client', ...environment }),
-    play: (live) => playText(live, { script, setup: realSetupOf(script, setup), leastMs }),
+    headerIn: (environment) => ({ ...simulated.run!.trace.header, text, vantage: 'client', ...environment }),
+    play: (live) => playText(live, planned),
   });
   const real = judgeRealRun(trace, { draws: false });
   return { proof: proofOf(real, trace.header.seed), comparison: compareTextRuns(simulated, real) };

@@ -6,8 +6,10 @@ import { atWork, holdersOf, timesOf } from '../../language/judge/event-times.ts'
 import { nextFault, type TimedFault } from '../../language/judge/next-fault.ts';
 import { limits } from '../../language/parse/limits.ts';
 import type { ScheduledFault, Script } from '../../language/parse/script.ts';
-import { cutOf, runIn, scenarioOf, timedFaultsOf } from '../../language/play.ts';
-import { realPlanOf } from '../../language/real-run.ts';
+import { cutOf, isQuiet, runIn, scenarioOf, timedFaultsOf } from '../../language/play.ts';
+import { realPlanOf, realSetupOf } from '../../language/real-run.ts';
+import type { TextRun } from '../../language/run.ts';
+import { timeNeeded } from '../../language/unjudged-run.ts';
 import type { Schedule } from '../../scenario/scenario.ts';
 import type { Trace } from '../../trace/record.ts';
 import { runLive, type LiveRun, type Steering } from './run-live.ts';
@@ -17,6 +19,22 @@ interface LiveText {
   setup: Setup;
   /** It lasts at least this long, unless nothing is left to happen. */
   leastMs: number;
+  expectedMs: number;
+}
+
+/** Those who never finish go on for as long as in the simulation, so that both runs count the same period. */
+export function planText(simulated: TextRun): LiveText {
+  const { script, setup, run } = simulated as Required<TextRun>;
+  const namedMs = Math.max(0, ...script.expects.map(({ claim }) => timeNeeded(claim, setup)));
+  const leastMs = setup.restMs === undefined ? namedMs : run.endMs;
+  const lastMs = run.trace.records.findLast((record) => record.kind === 'step' && isEvidence(record))!.atMs;
+  const settledMs = lastMs + (isQuiet(run) ? 0 : (setup.progress?.settleMs ?? 0));
+  return {
+    script,
+    setup: realSetupOf(script, setup),
+    leastMs,
+    expectedMs: Math.min(run.endMs, Math.max(leastMs, settledMs)),
+  };
 }
 
 export async function playText(run: Omit<LiveRun, 'scenario'>, text: LiveText): Promise<Trace> {
