@@ -19,7 +19,7 @@ test('the recorded run is stepped beside its code, and an altered one is refused
   const trace = test.info().outputPath('run.ndjson');
   writeFileSync(source, design);
   const zoo = await startEnsemble();
-  await zootrope('run', source, '--on', zoo.connectString, '--out', trace).finally(() => zoo.stop());
+  await zootrope('run', source, '--on', zoo.connectString, '--out', trace).finally(() => zoo.close());
 
   const trouble = watchForTrouble(page);
   await page.goto('explore.html#/trace');
