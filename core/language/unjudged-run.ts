@@ -103,7 +103,8 @@ function longerRuns(story: Played, playFor: (leastMs: number) => Played): (until
   const runs = new Map<number, Played>();
   return (untilMs) => {
     if (untilMs <= story.coversMs || story.cut) return story;
-    let leastMs = story.coversMs;
+    // A served run that has had no request yet covers nothing.
+    let leastMs = Math.max(1, story.coversMs);
     // The margin leaves something to judge after that time.
     while (leastMs < 1.25 * untilMs) leastMs *= 2;
     leastMs = Math.min(leastMs, limits.runMs);

@@ -94,3 +94,10 @@ test('the bodies of waiting requests are not kept', async () => {
   );
   expect(Number.parseInt(stdout)).toBeLessThan(20e6);
 });
+
+test('takes a fault when an expectation names a time', async () => {
+  const api = await started('web calls api. api takes 1 ms. expect at most 5 calls before 20 s');
+  await fetch(api.url);
+  await api.fault('api fails the next 1 call');
+  expect((await fetch(api.url)).status).toBe(503);
+});
