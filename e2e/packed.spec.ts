@@ -246,6 +246,7 @@ for (const type of ['module', 'commonjs'])
           'Fault: the bank takes 200 ms',
           'Heal: the bank takes 200 ms',
           'zootrope-service-verdict',
+          'zootrope-service-figure',
           'zootrope-service-run',
         ],
         'own verdict': ['passed', 'Fault: expire ana', 'Heal: expire ana'],

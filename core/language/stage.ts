@@ -4,7 +4,7 @@ import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Sequence } from '../frame/sequence/sequence.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import type { Run } from '../stage/run.ts';
-import { sequenceOf } from '../stage/sequence/sequence-of.ts';
+import { type AuthorsWords, sequenceOf } from '../stage/sequence/sequence-of.ts';
 import { stageOf } from '../stage/stage-of.ts';
 import { formatTimeOfDay } from '../text/duration.ts';
 import { participantOf } from '../trace/participant-of.ts';
@@ -23,9 +23,12 @@ export function stageOfText(played: TextRun): Stage | undefined {
 }
 
 /** @param played a valid text's run. */
-export function sequenceOfText({ run, setup, script, judged = [] }: TextRun): Sequence {
+export function sequenceOfText(
+  { run, setup, script, judged = [] }: TextRun,
+  notes: AuthorsWords['notes'] = script.notes,
+): Sequence {
   const verdict = judged.map(({ says }) => says).join(' ') || undefined;
-  const { notes, settings } = script;
+  const { settings } = script;
   const participants = participantsOf(script);
   // The customer of a shop that pays only starts the run.
   const unnamed = Object.keys(setup!.actors)

@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import type * as Playwright from 'playwright/test';
 import type { RequestList } from './calls/request-log.ts';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
-import { failsOrWarns, startService } from './calls/start-service.ts';
+import { failsOrWarns, openService } from './calls/start-service.ts';
 import type { WithFunctions } from './calls/virtual/options.ts';
 import { testReport, type TestReport } from './report/test-report.ts';
 import {
@@ -110,7 +110,9 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     if (zooServiceOptions?.text === undefined)
       throw new Error("zooService needs a text: test.use({ zooServiceOptions: { text: 'shop pays the bank' } })");
     const { text, ...options } = zooServiceOptions;
-    const service = await startService(text, options).catch(adviseOnPort('zooServiceOptions', _zooTurn !== undefined));
+    const service = await openService(text, options, _zooReport).catch(
+      adviseOnPort('zooServiceOptions', _zooTurn !== undefined),
+    );
     let seenStatus: string | undefined;
     await use({
       ...service,

@@ -17,7 +17,8 @@ export function excerptAtRow(sequence: Sequence, row: number = sequence.rows.fin
   return cropped(sequence, row, mostOwnRows);
 }
 
-function cropped(sequence: Sequence, wanted: number, count: number): Sequence {
+/** @returns at most `count` rows, most of them before the `wanted` one. */
+export function cropped(sequence: Sequence, wanted: number, count: number): Sequence {
   const { rows, periods, loops, alternatives, omitted = '' } = sequence;
   if (rows.length <= count) return sequence;
   const start = Math.max(0, Math.min(wanted - count * 0.75, rows.length - count));

@@ -2,7 +2,7 @@ import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
 import type { Sequence, SequenceRow } from './sequence.ts';
 
 /** Rows that follow each other sooner than this differ only by the network's delay. */
-const leastNotableMs = { exact: 100, rounded: 10 };
+const leastNotableMs = { exact: 100, rounded: 10, precise: 0 };
 
 /**
  * @returns each row's time, no more exact than the run calls for. It is undefined where it would repeat the one above, and everywhere
@@ -14,7 +14,11 @@ export function rowTimes(sequence: Sequence): (string | undefined)[] {
   const leastMs = times === 'hidden' ? Infinity : leastNotableMs[times];
   const waits = timed.map((atMs, index) => atMs - (timed[index - 1] ?? atMs)).filter((ms) => ms >= leastMs);
   if (times === 'hidden' || (waits.length === 0 && clockMs === undefined)) return rows.map(() => undefined);
-  const format = times === 'exact' ? exactFormat(timed, clockMs) : roundedFormat(timed, waits, clockMs);
+  const format = {
+    exact: exactFormat(timed, clockMs),
+    rounded: roundedFormat(timed, waits, clockMs),
+    precise: formatClock,
+  }[times];
   const restarts = new Set(alternatives.map(({ first }) => first));
   let previous: { atMs: number; time: string } | undefined;
   return rows.map((row, index) => {

@@ -73,6 +73,7 @@ export function checkScript(
     permits: 1,
     tickMs: script.settings.tickMs,
     clockMs: script.settings.clockMs,
+    offsetMs: script.settings.offsetMs,
     bands: [],
     rounds: Object.fromEntries(clients.map(({ name, actions }) => [name, roundsOf(actions)])),
     isRead: findInAny(clients, 'read') !== undefined,

@@ -1,6 +1,6 @@
 /** How verdicts and figures refer to the participants, the store and the instants of a text. */
 import type { LaneOf } from '../../frame/figure/run.ts';
-import { formatDuration, formatTimeOfDay } from '../../text/duration.ts';
+import { formatClock, formatDuration, formatTimeOfDay } from '../../text/duration.ts';
 import { nameOf, type Naming, whoIs, writtenName } from '../../text/names.ts';
 import { capitalize } from '../../text/sentence.ts';
 import type { Script } from '../parse/script.ts';
@@ -15,7 +15,7 @@ export const readerPrefix = 'a-client-of-';
  *
  * @param names those who act or are called.
  */
-export function namingOf(names: readonly string[], { spellings, settings: { clockMs } }: Script): Naming {
+export function namingOf(names: readonly string[], { spellings, settings }: Script): Naming {
   const plain = names.map(writtenName).filter((name) => !spellings?.has(name));
   const hosts = plain.some((name) => /[-_\d]/.test(name)) ? plain : [];
   const spelled = [...(spellings?.values() ?? [])].map(({ name }) => name);
@@ -32,8 +32,13 @@ export function namingOf(names: readonly string[], { spellings, settings: { cloc
     capitalize: (text) => (startsWithAny(text, spelled) || startsWithAny(text, hosts) ? text : capitalize(text)),
     startsWithName: (text) => startsWithAny(text, spelled),
     spellingOf: (id) => spellings?.get(writtenName(id))?.name,
-    instant: clockMs === undefined ? formatDuration : (atMs) => roughTimeOfDay(atMs, clockMs),
+    instant: instantFormat(settings),
   };
+}
+
+function instantFormat({ clockMs, offsetMs }: Script['settings']): Naming['instant'] {
+  if (offsetMs !== undefined) return (atMs) => formatClock(Math.max(0, atMs + offsetMs));
+  return clockMs === undefined ? formatDuration : (atMs) => roughTimeOfDay(atMs, clockMs);
 }
 
 function startsWithAny(text: string, names: readonly string[]): boolean {

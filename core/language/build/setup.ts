@@ -17,7 +17,7 @@ import type { CallPlan } from './call-plan.ts';
 import { findAction, type Participant, type Participants } from './participants.ts';
 
 /** What a script is built into: the actors to run, the lanes to draw, and what judge/ needs to read the trace. */
-export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockMs'> {
+export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockMs' | 'offsetMs'> {
   naming: Naming;
   actors: Actors;
   /** Start times in ms, by name. */

@@ -76,9 +76,9 @@ export function formatIntervals(intervals: readonly Interval[], nearMs: number, 
 }
 
 /** Formats a time that is compared with a limit, with more digits if the two would otherwise look equal. */
-export function formatNearLimit(atMs: number, limitMs: number, { naming, clockMs }: Setup): string {
+export function formatNearLimit(atMs: number, limitMs: number, { naming, clockMs, offsetMs }: Setup): string {
   const looksEqual = formatDuration(atMs) === formatDuration(limitMs) && atMs !== limitMs;
-  if (!looksEqual) return naming.instant(atMs);
+  if (!looksEqual || offsetMs !== undefined) return naming.instant(atMs);
   return clockMs === undefined ? `${Math.round(atMs) / 1000} s` : formatTimeOfDay(clockMs + atMs, 3);
 }
 

@@ -26,16 +26,18 @@ export class CallsTextError extends Error {
   }
 }
 
-/** @throws {CallsTextError} */
+/** @param offsetMs see `Settings`. It replaces the text's time of day. @throws {CallsTextError} */
 export function parseCalls(
   text: string,
   ownCode: OwnCode,
   version: string = newestTraceVersion,
+  offsetMs?: number,
 ): { script: Script; setup: Setup } {
   const { script, diagnostics: unparsed } = parseText(text);
   const [problem] =
     unparsed.length > 0 ? diagnose(text).map((found) => withAdvice(found, unparsed, text)) : refusals(script, ownCode);
   if (problem) throw new CallsTextError(problem);
+  if (offsetMs !== undefined) script.settings = { ...script.settings, clockMs: undefined, offsetMs };
   const { setup, diagnostics } = validate({ ...script, isOwnCode: true }, (all) =>
     relaySetup(all, ownCode, hasHttpFaults(version)),
   );

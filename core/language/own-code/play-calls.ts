@@ -41,10 +41,10 @@ export function openCalls(text: string, seed: number, before?: CallsRun): CallsR
   return before ? CallsRun.replay(plan, before.end()) : new CallsRun(plan);
 }
 
-/** @throws {CallsTextError} */
-export function judgeCalls(trace: Trace, draws = false): TextRun {
+/** @param offsetMs see `Settings`. @throws {CallsTextError} */
+export function judgeCalls(trace: Trace, draws = false, offsetMs?: number): TextRun {
   const { text = '', seed, ownCode = {} } = trace.header;
-  const { script, setup } = parseCalls(text, ownCode, trace.header.version);
+  const { script, setup } = parseCalls(text, ownCode, trace.header.version, offsetMs);
   return withGaps(runScript(script, setup, { seed, draws, simulate: () => trace }));
 }
 

@@ -20,6 +20,8 @@ export interface Settings {
   hasDirectHops?: boolean;
   /** The time of day at which the run starts, since midnight. */
   clockMs?: number;
+  /** No sentence sets it. It is added to the times that are shown, to put them on the clock of a test. */
+  offsetMs?: number;
   /** A lock expires after this long. */
   ttlMs?: number;
   /** The client library whose behaviour is simulated. */

@@ -1,16 +1,13 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { ownRequestsOf } from '../../facts/requests.ts';
 import { untestedVerdict, verdictOfCalls } from '../../language/own-code/calls-verdict.ts';
 import { judgeCalls, withOwnCode } from '../../language/own-code/play-calls.ts';
 import { storyOf } from '../../language/own-code/story.ts';
 import type { TextRun } from '../../language/run.ts';
 import { writeTrace } from '../../trace/ndjson.ts';
-import { steppablePage } from '../docs/steppable-page.ts';
-import { staticView } from '../views/static-view.ts';
-import { textRun } from '../../fence/text-run.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
+import { callsPage } from './calls-pictures.ts';
 import type { RequestList, ServiceRequest } from './request-log.ts';
 
 export interface CallsResult {
@@ -43,9 +40,6 @@ interface Additions {
   remark?: string;
 }
 
-/** With more requests, the pattern over time says more than the single messages. */
-const mostInSequence = 10;
-
 export function resultOf(
   given: LoggedRun,
   { notTested: says, fault, remark = '' }: Additions = {},
@@ -54,13 +48,7 @@ export function resultOf(
   const { trace } = played.run!;
   const { status, why } = verdictOfCalls(played);
   const cause = fault === undefined ? remark : `The search added “${fault.replace('\n', '” and “')}”. ${remark}`;
-  const figure = () => {
-    const run = textRun(judgeCalls(trace, true));
-    return steppablePage(
-      staticView(run, { view: ownRequestsOf(trace).size > mostInSequence ? 'timeline' : 'messages' }),
-      run.lead,
-    );
-  };
+  const figure = () => callsPage(played);
   const facts = { status, why: `${why} ${cause}`.trim(), story: storyOf(played), ...(fault && { fault }), figure };
   return completed(facts, () => writeTrace(trace), given.requests);
 }

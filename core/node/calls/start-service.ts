@@ -2,6 +2,7 @@ import { validOptions } from '../client/arguments.ts';
 import { writeErr } from '../wire/terminal.ts';
 import type { RequestList } from './request-log.ts';
 import type { CallsResult } from './result.ts';
+import type { ServiceHost } from './service-host.ts';
 import type { TestService, TestServiceOptions } from './service/test-service.ts';
 import { checkService, demand, type WithFunctions } from './virtual/options.ts';
 
@@ -15,16 +16,25 @@ import { checkService, demand, type WithFunctions } from './virtual/options.ts';
  *
  * Rejects if the text or an option is invalid, or the port is taken.
  */
-export async function startService(
+export function startService(
   text: string,
   options: WithFunctions<TestServiceOptions> = {},
+): Promise<TestService & RequestList> {
+  return openService(text, options);
+}
+
+/** `startService`, for a test's fixture. */
+export async function openService(
+  text: string,
+  options: WithFunctions<TestServiceOptions>,
+  host?: ServiceHost,
 ): Promise<TestService & RequestList> {
   validOptions(options, ['seed', 'answer', 'chunks', 'lostAs', 'port']);
   checkService(text, options);
   const { port = 0 } = options;
   demand(Number.isInteger(port) && port >= 0 && port <= 65_535, 'port must be a whole number from 0 to 65535', port);
   // Loaded on demand: `startEnsemble` doesn't need the language.
-  return (await import('./service/http-service.ts')).httpService(text, options);
+  return (await import('./service/http-service.ts')).httpService(text, options, host);
 }
 
 /** A text that expects nothing is only a backdrop for a test's own assertions, so a bad verdict is just a warning. */

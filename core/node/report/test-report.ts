@@ -1,8 +1,10 @@
 /** Collects the results of a Playwright test's fixtures, and attaches them if the test fails. */
 import { writeFile } from 'node:fs/promises';
 import { parse } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import type { TestInfo } from 'playwright/test';
 import type { CallsResult } from '../calls/result.ts';
+import type { HostedRun, ServiceHost } from '../calls/service-host.ts';
 import type { TestVerdict } from '../serve/start-ensemble.ts';
 import type { TestContext, TrialReport } from '../serve/trial/test-context.ts';
 
@@ -17,7 +19,18 @@ interface ServiceResult {
   failsTest: boolean;
 }
 
-export interface TestReport {
+interface Results {
+  zoo?: ZooResult;
+  service?: ServiceResult;
+  /** The run behind the service's verdict. */
+  played?: HostedRun;
+  /** The result that failed a test which had passed until then. */
+  cause?: ZooResult | ServiceResult;
+}
+
+type Pictures = Pick<TrialReport, 'svg' | 'html'>;
+
+export interface TestReport extends ServiceHost {
   /** @throws if the result fails the test. */
   addZoo(result: ZooResult): void;
   /** @throws if the result fails the test. */
@@ -28,28 +41,97 @@ export interface TestReport {
 
 /** @param startedAtMs zero on the test's clock, in milliseconds since 1970. */
 export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now()): TestReport {
-  let zoo: ZooResult | undefined;
-  let service: ServiceResult | undefined;
+  const results: Results = {};
+  function add(type: string, result: ZooResult | ServiceResult): void {
+    if (!result.failsTest) return;
+    if (testInfo.status === 'passed') results.cause = result;
+    fail(testInfo, type, result.verdict);
+  }
   return {
+    startedAtMs,
+    onJudged(played) {
+      results.played = played;
+    },
     addZoo(result) {
-      zoo = result;
-      if (result.failsTest) fail(testInfo, 'zootrope', result.verdict);
+      results.zoo = result;
+      add('zootrope', result);
     },
     addService(result) {
-      service = result;
-      if (result.failsTest) fail(testInfo, 'zootrope-service', result.verdict);
+      results.service = result;
+      add('zootrope-service', result);
     },
     async attach() {
-      if (testInfo.status === 'passed' || testInfo.status === 'skipped') return;
-      if (zoo) await attachRun(testInfo, 'zootrope', zoo.verdict, await zoo.draw({ startedAtMs }));
-      if (service) await attachRun(testInfo, 'zootrope-service', service.verdict, { html: service.verdict.figure() });
+      if (testInfo.status !== 'passed' && testInfo.status !== 'skipped')
+        await attachAll(testInfo, results, startedAtMs);
     },
   };
 }
 
+/** Each picture also shows the main events of the other. */
+async function attachAll(
+  testInfo: TestInfo,
+  { zoo, service, played, cause }: Results,
+  startedAtMs: number,
+): Promise<void> {
+  const failureBeside = (result: object) => (result === cause ? undefined : failureOf(testInfo));
+  // Loaded on demand: a test without a service doesn't need the language.
+  const calls = service && (await import('../calls/calls-pictures.ts'));
+  const drawn = await zoo
+    ?.draw({ startedAtMs, failure: failureBeside(zoo), service: calls?.serviceEvents(played!) })
+    .catch((error: unknown) => {
+      // Its process may be gone. The verdicts and the service's pictures still help.
+      testInfo.annotations.push({
+        type: 'zootrope',
+        description: `No figure of ZooKeeper: ${(error as Error).message}`,
+      });
+      return undefined;
+    });
+  const runs: { prefix: string; result: ZooResult | ServiceResult; pictures: Pictures }[] = [];
+  if (zoo) runs.push({ prefix: 'zootrope', result: zoo, pictures: drawn ?? {} });
+  if (calls) {
+    const notes = drawn?.notes ?? [];
+    const svg = calls.callsPicture(played!, notes, failureBeside(service));
+    runs.push({
+      prefix: 'zootrope-service',
+      result: service,
+      pictures: { svg, html: calls.callsPage(played!, notes) },
+    });
+  }
+  runs.sort((a, b) => rankOf(a.result, cause) - rankOf(b.result, cause));
+  for (const { prefix, result, pictures } of runs) await attachRun(testInfo, prefix, result.verdict, pictures);
+}
+
+/** The lowest rank best explains the failure. In a tie ZooKeeper comes first, since its picture has the requests too. */
+function rankOf(result: ZooResult | ServiceResult, cause: Results['cause']): number {
+  const { verdict, failsTest } = result;
+  const isBroken = verdict.status === 'broken';
+  const isBystander = 'faults' in verdict && verdict.faults.length === 0;
+  return [isBroken && failsTest, failsTest && cause !== undefined, isBroken, failsTest, !isBystander, true].indexOf(
+    true,
+  );
+}
+
+const longestFailure = 200;
+
+/** @returns the first line of the test's first error, as a sentence. */
+function failureOf({ status, errors: [error] }: TestInfo): string {
+  if (status === 'timedOut') return 'The test timed out.';
+  const message = stripVTControlCharacters(error?.message ?? error?.value ?? 'it was interrupted');
+  const [line = ''] = message
+    .replaceAll('\n  ', ' ')
+    .replace(/^Error: /, '')
+    .split(/\n| \/\/ /);
+  return `The test failed: ${line.length > longestFailure ? `${line.slice(0, longestFailure)}…` : line.replace(/[^.?!]$/, '$&.')}`;
+}
+
 function fail(testInfo: TestInfo, type: string, verdict: { status: string; why: string; story?: string }): void {
   const { status, why, story = '' } = verdict;
-  if (testInfo.status === 'passed' || status === 'broken') throw new Error(`${wrapped(why)}\n\n${story}`.trimEnd());
+  if (testInfo.status === 'passed' || status === 'broken') {
+    const error = new Error(`${wrapped(why)}\n\n${story}`.trimEnd());
+    // With a stack, the report would quote this file above the picture.
+    error.stack = String(error);
+    throw error;
+  }
   // A test that failed early leaves things untested, which is no further error.
   testInfo.annotations.push({ type, description: wrapped(why) });
 }
@@ -59,12 +141,7 @@ function wrapped(text: string): string {
   return text.replace(/(?=.{91})(.{1,90}) /g, '$1\n  ');
 }
 
-async function attachRun(
-  testInfo: TestInfo,
-  prefix: string,
-  verdict: object,
-  { svg, html }: TrialReport,
-): Promise<void> {
+async function attachRun(testInfo: TestInfo, prefix: string, verdict: object, { svg, html }: Pictures): Promise<void> {
   await testInfo.attach(`${prefix}-verdict`, {
     body: JSON.stringify(verdict, null, 2),
     contentType: 'application/json',

@@ -8,6 +8,7 @@ import { HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
 import type { RequestList } from '../request-log.ts';
 import { resultOf, type CallsResult } from '../result.ts';
 import { signatureOf } from '../sent-bodies.ts';
+import type { ServiceHost } from '../service-host.ts';
 import { SuccessBodies } from '../success-bodies.ts';
 import { resetsConnection, type LostAs, type WithFunctions } from '../virtual/options.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
@@ -36,6 +37,7 @@ interface ServiceParts {
 export async function httpService(
   text: string,
   options: WithFunctions<TestServiceOptions>,
+  host?: ServiceHost,
 ): Promise<TestService & RequestList> {
   const run = new ServedRun(text, options.seed ?? defaultSeed, () => port.setOpen(false));
   const loopback = await listenOnLoopback(options.port ?? 0);
@@ -55,10 +57,17 @@ export async function httpService(
     clients.close();
     return (closed ??= port.settled().then(() => loopback.close()));
   };
-  const judge = (isClosed: boolean) => run.judge(isClosed, { seesRefusals: clients.seesAll, failure: port.failure });
+  const judge = (isClosed: boolean) =>
+    run.judge(
+      isClosed,
+      { seesRefusals: clients.seesAll, failure: port.failure },
+      host && clock.offsetFrom(host.startedAtMs),
+    );
   const verdict = async (): Promise<CallsResult> => {
     await pendingIo();
-    return resultOf({ ...(clock.now(() => judge(false)) ?? judge(true)), requests: run.arrived });
+    const played = clock.now(() => judge(false)) ?? judge(true);
+    host?.onJudged({ ...played, cutOffMs: closed && run.openAtMs });
+    return resultOf({ ...played, requests: run.arrived });
   };
   return {
     url: loopback.url,

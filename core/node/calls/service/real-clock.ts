@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { preciseDateMs } from '../../wire/date-ms.ts';
 import { firstRequestMs, type ServedRun } from './served-run.ts';
 
 /** Drives a run in real time, from `start` on. */
@@ -6,6 +7,7 @@ export class RealClock {
   readonly #run: ServedRun;
   readonly #afterStep: () => void;
   #zeroMs: number | undefined;
+  #zeroDateMs: number | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
@@ -20,6 +22,12 @@ export class RealClock {
 
   start(): void {
     this.#zeroMs ??= performance.now() - firstRequestMs;
+    this.#zeroDateMs ??= preciseDateMs() - firstRequestMs;
+  }
+
+  /** @returns what to add to the run's times so that they count from a date. A run without a request begins at that date. */
+  offsetFrom(dateMs: number): number {
+    return this.#zeroDateMs === undefined ? -firstRequestMs : this.#zeroDateMs - dateMs;
   }
 
   /** Brings the run up to date, and acts on it. Does nothing after `stop`. */

@@ -88,6 +88,11 @@ export class ServedRun {
     return this.log.list(this.#run.lostRequests);
   }
 
+  /** The current time, if a request is still open. */
+  get openAtMs(): number | undefined {
+    return this.#open.size > 0 ? Math.floor(this.#nowMs) : undefined;
+  }
+
   advanceTo(nowMs: number): void {
     this.#hasStarted = true;
     const untilMs = Math.min(limits.runMs, Math.max(this.#nowMs, nowMs));
@@ -144,8 +149,8 @@ export class ServedRun {
     return () => Math.max(0, ...added.splice(0).map((fault) => this.#heal(fault)));
   }
 
-  /** Judges a copy of the run, in which the service finishes its work and no more requests come. */
-  judge(isClosed: boolean, { seesRefusals = true, failure }: PortReport = {}): TextRun {
+  /** Judges a copy of the run, in which the service finishes its work and no more requests come. @param offsetMs see `Settings`. */
+  judge(isClosed: boolean, { seesRefusals = true, failure }: PortReport = {}, offsetMs?: number): TextRun {
     const run = openCalls(withFaults(this.#text, this.#faults), this.#seed, this.#run);
     if (this.#open.size > 0) run.advanceTo(this.#nowMs);
     const waiting = new Map(isClosed ? [] : this.#open);
@@ -162,8 +167,8 @@ export class ServedRun {
       run.end(),
       unseen.length > 0 ? { unseenOutagesMs: unseen.map(({ fromMs }) => fromMs) } : {},
     );
-    if (failure) return judgeCalls(withOwnCode(trace, { untested: [{ says: failure }] }));
-    const played = judgeCalls(trace);
+    if (failure) return judgeCalls(withOwnCode(trace, { untested: [{ says: failure }] }), false, offsetMs);
+    const played = judgeCalls(trace, false, offsetMs);
     const guessedCallers = this.#hasGuessedCaller ? run.callers : [];
     const [first] = ownRequestsOf(trace).values();
     const isStartUnseen = unseen.some(({ fromMs }) => fromMs <= firstRequestMs) && !first?.sent.event['isRefused'];
@@ -175,7 +180,7 @@ export class ServedRun {
       isStartUnseen,
       flaw: this.#flaw,
     });
-    return untested.length === 0 ? played : judgeCalls(withOwnCode(trace, { untested }));
+    return untested.length === 0 ? played : judgeCalls(withOwnCode(trace, { untested }), false, offsetMs);
   }
 
   /** In whole milliseconds, as the text has them. The simulator kills a process a microsecond later. */

@@ -1,10 +1,236 @@
+/**
+ * Draws a trial for a test's report: on the test's clock, and beside the test's service. It is a sequence diagram, because
+ * on loopback a lost lock and the write after it are often too close together for a time axis.
+ */
+import * as v from 'valibot';
+import { groupBy } from '../../../collections/group-by.ts';
+import { svgFile } from '../../../frame/figure/in-page.ts';
+import { markupOf } from '../../../frame/figure/svg.ts';
+import { sequenceDrawings } from '../../../frame/sequence/sequence-drawing.ts';
+import type { Sequence, SequenceOutcome, SequencePeriod } from '../../../frame/sequence/sequence.ts';
+import { capitalize } from '../../../text/sentence.ts';
+import { UsageError } from '../../../text/usage-error.ts';
+import { preciseDateMs } from '../../wire/date-ms.ts';
 import type { Cluster } from '../serve.ts';
-import type { TestContext, TrialReport } from './test-context.ts';
-import { trialSvg } from './trial-incident.ts';
-import { trialStepsPage } from './trial-steps.ts';
+import type { TrialEvent } from './journal.ts';
+import type { RequestEvent, TestContext, TrialReport } from './test-context.ts';
+import { holdingsIn, isLost, type TrialHolding } from './trial-holdings.ts';
+import {
+  columnOf,
+  excerptOf,
+  pageExcerpt,
+  sequenceOf,
+  stepOf,
+  stepsPage,
+  type ExcerptSize,
+  type TrialStep,
+} from './trial-steps.ts';
+import { trialStory, type TrialStory } from './trial-story.ts';
 import type { Trial } from './trial.ts';
 
-/** @param why the verdict's. */
-export function trialReport(trial: Trial<Cluster>, why: string, _context: TestContext): TrialReport {
-  return { svg: trialSvg(trial), html: trialStepsPage(trial, why) };
+interface Source {
+  trial: Trial<Cluster>;
+  story: TrialStory;
+  holdings: TrialHolding[];
+  /** The holding that the first harmful write came too late for. */
+  former: TrialHolding | undefined;
+  /** When the test began, on the trial's clock. */
+  zeroMs: number;
+}
+
+type ReportStep = TrialStep & { event?: TrialEvent; request?: string };
+
+/** The picture should fit on a screen. The page has more. */
+const pictureExcerpt: ExcerptSize = { before: 8, after: 1, faults: 3, clients: 3 };
+/** No client has this name. */
+const serviceColumn = '\0service';
+
+const time = v.pipe(v.number(), v.finite());
+const serviceEvent = v.object({ atMs: time, text: v.string(), request: v.string(), isHarm: v.boolean() });
+const contextSchema = v.object({
+  startedAtMs: time,
+  failure: v.optional(v.string()),
+  service: v.optional(v.object({ name: v.string(), events: v.array(serviceEvent) })),
+});
+
+/** @param why the verdict's. @throws {UsageError} if the context, which may come over HTTP, has another shape. */
+export function trialReport(trial: Trial<Cluster>, why: string, context: TestContext): TrialReport {
+  if (!v.is(contextSchema, context))
+    throw new UsageError('a figure needs the start of its test, such as {"startedAtMs": 1700000000000}');
+  const source = sourceOf(trial, context);
+  if (source.story.events.length === 0) return { notes: [] };
+  const title = titleOf(source);
+  const claims = outcomesOf(source, why, context);
+  const picture = { ...diagramOf(source, context, pictureExcerpt).sequence, claims };
+  const { sequence, steps } = diagramOf(source, context, pageExcerpt);
+  return {
+    svg: markupOf(svgFile(sequenceDrawings(picture)('wide'), { title, heading: title })),
+    html: stepsPage(sequence, steps, title, claims.map(({ text }) => text).join(' ')),
+    notes: notesOf(source),
+  };
+}
+
+function sourceOf(trial: Trial<Cluster>, { startedAtMs }: TestContext): Source {
+  // A server that has run for hours may no longer agree with the machine's clock.
+  const zeroMs = startedAtMs - preciseDateMs() + trial.nowMs();
+  const story = trialStory(trial);
+  const holdings = holdingsIn(trial, story);
+  const starts = new Set(holdings.map(({ start }) => start));
+  const events = story.events.filter((event) => event.type !== 'acquired' || starts.has(event));
+  const [harm] = story.harmful;
+  const over = holdings.filter(({ end }) => harm && !story.isBesideReader && end && end.atMs <= harm.atMs);
+  // A client without a name can't be recognised on its next session.
+  const former =
+    over.findLast(({ start }) => columnOf(start, trial) === columnOf(harm!, trial)) ?? over.findLast(isLost);
+  return { trial, story: { ...story, events }, holdings, former, zeroMs };
+}
+
+function titleOf({
+  trial,
+  story: {
+    harmful: [harm],
+    lock,
+    isBesideReader,
+  },
+  former,
+}: Source): string {
+  if (!harm) return 'ZooKeeper during the test';
+  const who = columnOf(harm, trial);
+  const write = `${who} ${harm.type === 'delete' ? 'deleted' : 'wrote'} ${harm.path}`;
+  if (isBesideReader) return `${write} while a reader held ${lock}`;
+  if (!former) return `${write} without ${lock}`;
+  const holder = columnOf(former.start, trial);
+  if (holder !== who) return `${write} after ${holder} lost ${lock}`;
+  return `${write} after ${isLost(former) ? 'losing' : 'releasing'} ${lock}`;
+}
+
+function outcomesOf({ trial, story }: Source, why: string, { failure }: TestContext): SequenceOutcome[] {
+  const reasons = why === '' ? [] : why.split('\n').slice(0, 6);
+  const lines = reasons.map((reason) => `${reason}.`);
+  if (failure !== undefined && story.lock === undefined)
+    lines.unshift(failure, ...(why === '' && trial.claims.length > 0 ? ['No lock check is broken.'] : []));
+  return lines.map((text, at) => ({ text, look: at === 0 ? 'harm' : 'plain' }));
+}
+
+function diagramOf(
+  source: Source,
+  { service }: TestContext,
+  size: ExcerptSize,
+): { sequence: Sequence; steps: ReportStep[] } {
+  const { trial, story, holdings, former } = source;
+  const [harm] = story.harmful;
+  const rival = holdings.findLast(({ start }) => harm && start.atMs <= harm.atMs);
+  const lost = harm ? former : holdings.findLast(isLost);
+  const shown = excerptOf(story, trial, size, [lost?.start, lost?.end, rival?.start]);
+  const own = shown.map((event) => ({ ...reportStep(event, source), event }));
+  const beside = service ? serviceSteps(service, own, size) : [];
+  const steps: ReportStep[] = [...own, ...beside].sort((a, b) => a.row.atMs - b.row.atMs);
+  const all = story.events.length + (service?.events.length ?? 0);
+  const { columns, omitted, ...rest } = sequenceOf(
+    steps,
+    shown.map((event) => columnOf(event, trial)),
+    story,
+    all,
+  );
+  const sequence: Sequence = {
+    ...rest,
+    columns: beside.length > 0 ? [{ id: serviceColumn, name: service!.name }, ...columns] : columns,
+    periods: [...lockBars(source, steps), ...requestBars(steps)],
+    times: 'precise',
+    omitted: `Times count from the start of the test. ${omitted}`,
+  };
+  return { sequence, steps };
+}
+
+/** Like `stepOf`, but it says what the event means for a lock. */
+function reportStep(event: TrialEvent, { trial, story, holdings, former, zeroMs }: Source): TrialStep {
+  const step = stepOf(event, story, trial, Math.min(zeroMs, event.atMs));
+  const { atMs, seqs } = step.row;
+  const note = ({ start }: TrialHolding, look: 'plain' | 'risk', text: string): TrialStep => {
+    const column = columnOf(start, trial);
+    return { text: `${column} ${text}.`, row: { is: 'note', atMs, seqs, column, look, text: capitalize(text) } };
+  };
+  if (event === story.harmful[0]) return { ...step, row: { ...step.row, decisive: 'The check breaks here' } };
+  const inherited = holdings.find(({ start, isInherited }) => isInherited && start === event);
+  if (inherited) return note(inherited, 'plain', `has held ${inherited.start.path} since before the test`);
+  const ended = holdings.filter(({ end }) => end === event);
+  const [first] = ended;
+  if (!first || !(isLost(first) || first === former)) return step;
+  const locks = first.start.path + (ended.length > 1 ? ` and ${ended.length - 1} more` : '');
+  if (!isLost(first)) return note(first, 'risk', `releases ${locks}`);
+  const cause = event.type === 'expired' ? 'its session expires' : `${columnOf(event, trial)} deletes its znode`;
+  return note(first, 'risk', `loses ${locks}: ${cause}`);
+}
+
+/** The requests closest to what went wrong. They have no arrows, since the service can't tell which client sent them. */
+function serviceSteps(
+  { name, events }: NonNullable<TestContext['service']>,
+  own: readonly TrialStep[],
+  size: ExcerptSize,
+): ReportStep[] {
+  const rows = own.map(({ row }) => row);
+  const harmMs = rows.find(({ look }) => look === 'harm')?.atMs ?? Infinity;
+  const cause = rows.findLast(({ look, atMs }) => (look === 'risk' || look === 'fault') && atMs <= harmMs);
+  const focusMs = cause?.atMs ?? Math.min(harmMs, events.at(-1)?.atMs ?? 0);
+  const distanceMs = (request: RequestEvent[]) =>
+    Math.max(0, request[0]!.atMs - focusMs, focusMs - request.at(-1)!.atMs);
+  const requests = [...groupBy(events, ({ request }) => request).values()].sort(
+    (a, b) => distanceMs(a) - distanceMs(b),
+  );
+  return requests
+    .slice(0, size.before / 4)
+    .flat()
+    .map(({ atMs, text, request, isHarm }) => ({
+      text: `${isHarm ? 'Harm: ' : ''}${name} ${text}.`,
+      row: {
+        is: 'note',
+        atMs,
+        seqs: [0, 0],
+        column: serviceColumn,
+        look: isHarm ? 'harm' : 'plain',
+        text: capitalize(text),
+      },
+      request,
+    }));
+}
+
+function requestBars(steps: readonly ReportStep[]): SequencePeriod[] {
+  const requests = steps.map(({ request }) => request);
+  return [...new Set(requests)].flatMap((request) =>
+    request === undefined
+      ? []
+      : { column: serviceColumn, look: 'works', from: requests.indexOf(request), to: requests.lastIndexOf(request) },
+  );
+}
+
+/** A bar for each holding whose start is shown, and a red one from the end of the culprit's to its write. */
+function lockBars({ trial, story, holdings, former, zeroMs }: Source, steps: readonly ReportStep[]): SequencePeriod[] {
+  const rows = new Map(steps.map(({ event }, row) => [event, row]));
+  const placeOf = (event: TrialEvent | undefined) =>
+    (event && rows.get(event)) ?? steps.findLastIndex(({ row }) => !event || row.atMs <= event.atMs - zeroMs) + 0.5;
+  const bar = (look: SequencePeriod['look'], start: TrialEvent, from: TrialEvent, to: TrialEvent | undefined) => ({
+    column: columnOf(start, trial),
+    look,
+    from: placeOf(from),
+    to: placeOf(to),
+  });
+  const [harm] = story.harmful;
+  // Without a broken check beside it, green would suggest that the test went well.
+  const bars = holdings
+    .filter(({ start }) => rows.has(start))
+    .map(({ start, end }) => bar(harm ? 'holds' : 'status', start, start, end));
+  const isCulprit = former && columnOf(former.start, trial) === columnOf(harm!, trial);
+  return isCulprit ? [...bars, bar('harms', former.start, former.end!, harm)] : bars;
+}
+
+const mostNotes = 200;
+
+function notesOf(source: Source): TrialReport['notes'] {
+  const { story, holdings } = source;
+  const notable = new Set([story.harmful[0], ...holdings.filter(isLost).map(({ end }) => end)]);
+  return story.events
+    .filter((event) => 'fault' in event || event.type === 'expired' || notable.has(event))
+    .slice(-mostNotes)
+    .map((event) => reportStep(event, source))
+    .map(({ row, text }) => ({ atMs: row.atMs, text: `ZooKeeper · ${text.slice(0, -1)}` }));
 }

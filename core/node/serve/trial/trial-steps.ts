@@ -12,30 +12,62 @@ import { trialStory, type TrialStory } from './trial-story.ts';
 import type { Trial } from './trial.ts';
 
 const server = 'ZooKeeper';
-const most = { before: 30, after: 6, faults: 10, clients: 5 };
+
+/** How many events an excerpt has before the harm and from it on, and how many faults and clients. */
+export type ExcerptSize = Record<'before' | 'after' | 'faults' | 'clients', number>;
+
+export const pageExcerpt: ExcerptSize = { before: 30, after: 6, faults: 10, clients: 5 };
+
+/** An event's sentence, and its row in the diagram. */
+export interface TrialStep {
+  text: string;
+  row: SequenceRow;
+}
 
 /** @param why the verdict's. @returns an HTML page; undefined if no client connected. */
 export function trialStepsPage(trial: Trial<Cluster>, why: string): string | undefined {
   const story = trialStory(trial);
-  const { events, lock, harmful } = story;
+  const { events, lock } = story;
   if (events.length === 0) return undefined;
-  const nameOf = ({ session }: TrialEvent) => (session === undefined ? server : trial.observer.nameOf(session));
-  const shown = excerptOf(story, nameOf);
-  const clients = [...new Set(shown.map(nameOf))].filter((name) => name !== server);
+  const shown = excerptOf(story, trial, pageExcerpt);
+  const steps = shown.map((event) => stepOf(event, story, trial, events[0]!.atMs));
+  const sequence = sequenceOf(
+    steps,
+    shown.map((event) => columnOf(event, trial)),
+    story,
+    events.length,
+  );
+  const title = lock === undefined ? 'Clients and faults' : `A write without ${lock}`;
+  return stepsPage(sequence, steps, title, why && `${why.replaceAll('\n', '. ')}.`);
+}
+
+export function columnOf({ session }: TrialEvent, { observer }: Trial<Cluster>): string {
+  return session === undefined ? server : observer.nameOf(session);
+}
+
+/** @param columns that of each event. @param total how many events there were. */
+export function sequenceOf(
+  steps: readonly TrialStep[],
+  columns: readonly string[],
+  { lock }: TrialStory,
+  total: number,
+): Sequence {
+  const clients = [...new Set(columns)].filter((name) => name !== server);
   const names = clients.toSpliced(Math.ceil(clients.length / 2), 0, server);
-  const steps = shown.map((event) => stepOf(event, story, nameOf, trial.servers.length));
-  const rows = steps.map(({ row }) => row);
-  const count = shown.length < events.length ? `${shown.length} of ${events.length} events. ` : '';
-  const omitted = `${count}Reads${lock === undefined ? '' : ', other paths'} and heartbeats are left out.`;
-  const sequence: Sequence = {
+  const count = steps.length < total ? `${steps.length} of ${total} events. ` : '';
+  return {
     columns: names.map((name) => ({ id: name, name })),
-    rows,
+    rows: steps.map(({ row }) => row),
     periods: [],
     loops: [],
-    omitted,
+    omitted: `${count}Reads${lock === undefined ? '' : ', other paths'} and heartbeats are left out.`,
   };
-  const title = lock === undefined ? 'Clients and faults' : `A write without ${lock}`;
-  const endMs = rows.at(-1)!.atMs;
+}
+
+/** The page opens at the first fault or harm. */
+export function stepsPage(sequence: Sequence, steps: readonly TrialStep[], title: string, lead: string): string {
+  const { rows, times } = sequence;
+  const endMs = times === 'precise' ? Infinity : rows.at(-1)!.atMs;
   const drawing = sequenceDrawings(sequence);
   return steppablePage(
     {
@@ -43,49 +75,52 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
       stops: steps.map(({ row: { atMs }, text }) => ({ atMs, time: formatClock(atMs, endMs), text })),
       initial: Math.max(
         0,
-        shown.findIndex((event) => event.type === 'fault' || event === harmful[0]),
+        rows.findIndex(({ look }) => look === 'fault' || look === 'harm'),
       ),
       draw(stop, size) {
         const form = size === 'narrow' ? size : 'wide';
         return svgInPage(drawing(form, [stop, stop]), form, { title });
       },
     },
-    why === '' ? undefined : `${why.replaceAll('\n', '. ')}.`,
+    lead || undefined,
   );
 }
 
-type NameOf = (event: TrialEvent) => string;
-
-/** What led up to the first harm, or else to the end. */
-function excerptOf({ events, harmful: [harm], overwritten }: TrialStory, nameOf: NameOf): TrialEvent[] {
+/** What led up to the first harm, or else to the end. @param wanted further events to include. */
+export function excerptOf(
+  { events, harmful: [harm], overwritten }: TrialStory,
+  trial: Trial<Cluster>,
+  most: ExcerptSize,
+  wanted: readonly (TrialEvent | undefined)[] = [],
+): TrialEvent[] {
+  const nameOf = (event: TrialEvent) => columnOf(event, trial);
   const at = harm ? events.indexOf(harm) : events.length;
   const before = events.slice(0, at).reverse();
   const faults = before.filter((event) => 'fault' in event).slice(0, most.faults);
   const turn = before.find((event) => harm && event.type === 'acquired' && nameOf(event) === nameOf(harm));
   const loss = before.find(({ type, session }) => type === 'expired' && session === turn?.session);
   const near = [...before.slice(0, most.before), ...events.slice(at, at + most.after)];
-  const byImportance = [harm, overwritten, turn, loss, ...faults, ...near].filter((event) => event !== undefined);
+  const byImportance = [harm, overwritten, turn, loss, ...wanted, ...faults, ...near].filter(
+    (event) => event !== undefined,
+  );
   const names = [...new Set([server, ...byImportance.map(nameOf)])].slice(0, most.clients + 1);
   return events.filter((event) => byImportance.includes(event) && names.includes(nameOf(event)));
 }
 
-/** @returns an event's sentence, and its row in the diagram. */
-function stepOf(
-  event: TrialEvent,
-  story: TrialStory,
-  nameOf: NameOf,
-  serverCount: number,
-): { text: string; row: SequenceRow } {
+/** @param zeroMs the time that counts as zero. */
+export function stepOf(event: TrialEvent, story: TrialStory, trial: Trial<Cluster>, zeroMs: number): TrialStep {
+  const nameOf = (other: TrialEvent) => columnOf(other, trial);
   const { events, lock, harmful, overwritten } = story;
   const who = nameOf(event);
   const seq = events.indexOf(event);
-  const place = { atMs: event.atMs - events[0]!.atMs, seqs: [seq, seq] satisfies SequenceRow['seqs'] };
+  const place = { atMs: event.atMs - zeroMs, seqs: [seq, seq] satisfies SequenceRow['seqs'] };
   if ('fault' in event) {
     const begins = event.type === 'fault';
     const text = `${begins ? 'Fault' : 'The fault ends'}: ${event.fault}`;
     return { text: `${text}.`, row: { is: 'note', ...place, column: who, look: begins ? 'fault' : 'plain', text } };
   }
-  const action = event.type === 'connected' && serverCount > 1 ? `connects to ${event.server}` : describe(event);
+  const action =
+    event.type === 'connected' && trial.servers.length > 1 ? `connects to ${event.server}` : describe(event);
   const isHarm = harmful.some((write) => write === event);
   const over = event === harmful[0] && overwritten ? `, over the write of ${nameOf(overwritten)}` : '';
   const fate = event === overwritten ? ` ${nameOf(harmful[0]!)} will overwrite this.` : '';
