@@ -7,6 +7,7 @@ import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import type { Comparison } from '../../check/comparison.ts';
+import { stepsOn } from '../../facts/steps.ts';
 import { splitSettings } from '../../fence/figure-spec.ts';
 import { parse } from '../../language/index.ts';
 import { judgeRealRun } from '../../language/real-run.ts';
@@ -131,6 +132,11 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
     const result = await run(text, on);
     const { comparison, stderr, untested } = result;
     expect([comparison.agrees, stderr, untested], `${text}\n${JSON.stringify(comparison)}`).toEqual([true, '', []]);
+    // A second end of one connection would make the client abandon its next, and lose a healthy session much later.
+    expect(
+      stepsOn(result.trace, 'opened').filter(({ from, to }) => from === to),
+      text,
+    ).toEqual([]);
     return result;
   }
 
