@@ -187,7 +187,8 @@ function onTestClock(played: HostedRun, notes: Notes): ResolvedRun {
   const run = textRun(played);
   const shift = (atMs: number) => Math.max(0, atMs + played.setup!.offsetMs!);
   const stage = run.stage();
-  const steps = stage.steps.map((step) => ({ ...step, atMs: shift(step.atMs) }));
+  // The first step only introduces the run.
+  const steps = stage.steps.map((step, at) => ({ ...step, atMs: at === 0 ? 0 : shift(step.atMs) }));
   const figure = shifted({ startMs: 0, ...run.figure }, shift) as Figure;
   // An axis of less than a second would count from its own start.
   figure.endMs = Math.max(figure.endMs, figure.startMs! + 1001);
