@@ -6,7 +6,7 @@ import type { RunMonitor } from './run-monitor.ts';
 import { storyEventsIn } from './story.ts';
 
 /** How long a fault waits for the step that it is aimed at. */
-const anchorWaitMs = 1000;
+const anchorWaitMs = 2000;
 
 /** Decides when the pauses, crashes and partitions of a real run begin. */
 export class FaultScheduler {

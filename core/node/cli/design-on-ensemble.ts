@@ -52,10 +52,11 @@ async function recordDesign(code: string, { out, ...options }: Options): Promise
   const target = readOnOption(options.on!);
   const plans = plansOf(code);
   const trace: Trace = { header: headerOf(code, target), records: [] };
-  const file = out === undefined ? undefined : traceFile(out, trace.header);
+  let file: ReturnType<typeof traceFile> | undefined;
   // It also covers the time between two cases.
   const interruption = catchInterruption();
   try {
+    file = out === undefined ? undefined : traceFile(out, trace.header);
     for (const [index, real] of plans.entries()) {
       const previousEnd = trace.records.at(-1);
       const add = (record: TraceRecord): void => {

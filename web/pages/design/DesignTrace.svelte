@@ -115,6 +115,9 @@
     max-height: 25svh;
     overflow-y: auto;
   }
+  .notes :global(button) {
+    text-decoration: underline;
+  }
   .actions {
     gap: 0 16px;
     margin: 8px 0;
