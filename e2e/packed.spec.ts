@@ -262,6 +262,10 @@ test.describe('the manual’s Playwright project', { tag: '@long' }, () => {
     folder = mkdtempSync(join(tmpdir(), 'zootrope-box-office-'));
     cpSync(join(unpacked, 'node_modules/zootrope/docs/examples/playwright'), folder, { recursive: true });
     rmSync(unpacked, { recursive: true });
+    const manual = readFileSync(join(repository, 'docs/testing.md'), 'utf8');
+    const [config, spec] = [...manual.matchAll(/```js\n(.*?)```/gs)].map(([, code]) => code);
+    expect(readFileSync(join(folder, 'playwright.config.js'), 'utf8')).toContain(config);
+    expect(readFileSync(join(folder, 'seats.spec.js'), 'utf8')).toContain(spec);
     const packages = [join(packed, readdirSync(packed)[0]!), `@playwright/test@${test.info().config.version}`];
     execFileSync('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', ...packages], { cwd: folder });
     await useFreePorts(folder, { launchOptions });

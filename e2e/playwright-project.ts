@@ -19,10 +19,7 @@ export async function useFreePorts(folder: string, use: object): Promise<void> {
     let config = readFileSync(join(folder, name), 'utf8');
     for (const port of new Set(config.match(/\b418\d\b/g)))
       config = config.replace(new RegExp(`\\b${port}\\b`, 'g'), String(await lastingPort()));
-    writeFileSync(
-      join(folder, name),
-      config.replace('use: {', `use: { ...${JSON.stringify(use)},`),
-    );
+    writeFileSync(join(folder, name), config.replace('use: {', `use: { ...${JSON.stringify(use)},`));
   }
 }
 

@@ -3,12 +3,14 @@
  *
  *     test.use({ zooOptions: { check: '/report under /lock' } });
  *     test('survives an expired session', async ({ page, zoo }) => { … });
+ *
+ * With `zooServer`, the ZooKeeper is a running `zootrope serve`, which tests have one at a time.
  */
 import { createRequire } from 'node:module';
 import type * as Playwright from 'playwright/test';
 import type { RequestList } from './calls/request-log.ts';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
-import { failsOrWarns, openService } from './calls/start-service.ts';
+import { failsOrWarns, isRightlyUnused, openService } from './calls/start-service.ts';
 import type { WithFunctions } from './calls/virtual/options.ts';
 import { testReport, type TestReport } from './report/test-report.ts';
 import {
@@ -126,7 +128,11 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     await service.close();
     if (testInfo.status === 'skipped') return;
     const verdict = await service.verdict();
-    const failsTest = !verdict.holds && verdict.status !== seenStatus && (await failsOrWarns(text, verdict));
+    // One text serves all the tests of a shared backend, including those in which it gives up before it calls.
+    const isUnused = _zooTurn !== undefined && (await isRightlyUnused(text, verdict));
+    if (isUnused) testInfo.annotations.push({ type: 'zootrope-service', description: verdict.why });
+    const failsTest =
+      !verdict.holds && !isUnused && verdict.status !== seenStatus && (await failsOrWarns(text, verdict));
     _zooReport.addService({ verdict, failsTest });
   },
 });

@@ -8,6 +8,7 @@ import { liveFaults } from './live/faults.ts';
 import { httpEndpoint } from './live/http-endpoint.ts';
 import { controlPort, controlsOf } from './serve/trial/control-port.ts';
 import { startTrial } from './serve/trial/trial.ts';
+import { takeTurn } from './serve/turns/take-turn.ts';
 import { startEnsemble, startService } from './testing.ts';
 import { checkReachable } from './wire/reach.ts';
 import { readConnectString } from './wire/servers.ts';
@@ -33,6 +34,18 @@ test('stray requests to a served ensemble, its proxy and its control port change
   for (const port of [trial.servers[0]!.port, servers[0]!.port, portOf(control.url)]) await sendStrayRequests(port);
   expect(await state()).toEqual(before);
   await checkReachable(servers, 4000);
+});
+
+test('they don’t disturb a test’s turn, and a web page can’t take one', async () => {
+  const control = await controlPort(0, controlsOf(await startedTrial()));
+  onTestFinished(control.close);
+  const { zoo } = await (await takeTurn(control.url)).open({});
+  const statusOf = async (path: string, init: RequestInit) =>
+    (await fetch(control.url + path, { method: 'POST', ...init })).status;
+  await sendStrayRequests(portOf(control.url));
+  expect(await statusOf('/turns', { headers: { origin: 'http://localhost' } })).toBe(403);
+  expect(await statusOf('/turns/1/fault', { body: '{"value":"cut ana"}' })).toBe(400);
+  expect(await zoo.verdict()).toMatchObject({ faults: [] });
 });
 
 test('the site still answers after them', async () => {

@@ -44,3 +44,13 @@ export async function failsOrWarns(text: string, { holds, why }: CallsResult): P
   writeErr(`zootrope: the text has no “expect” line, so its verdict fails nothing. ${why}\n`);
   return false;
 }
+
+/** Whether the service got no request, and its text needs none, as with `expect at most 1 charge`. */
+export async function isRightlyUnused(text: string, { why }: CallsResult): Promise<boolean> {
+  const { noRequests } = await import('./service/blind-spots.ts');
+  if (!why.endsWith(noRequests)) return false;
+  const { parseText } = await import('../../language/parse/parse-text.ts');
+  return parseText(text).script.expects.every(({ claim }) =>
+    'least' in claim ? claim.least === 0 : claim.how === 'never',
+  );
+}

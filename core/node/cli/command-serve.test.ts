@@ -10,6 +10,7 @@ import { converse } from '../../../e2e/servers/converse.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { connect } from '../client.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
+import { takeTurn } from '../serve/turns/take-turn.ts';
 
 const running: ChildProcess[] = [];
 afterEach(() => running.splice(0).forEach((child) => child.kill('SIGKILL')));
@@ -118,6 +119,12 @@ test.each([
   [['a.txt', '--out', 'a.png'], '--out takes a .html or .ndjson file, not "a.png"'],
 ])('%s is refused', async (args, why) => {
   expect(await callZootrope('serve', ...args)).toEqual({ exit: 2, stdout: '', stderr: `zootrope: ${why}\n` });
+});
+
+test('refuses to take turns if it has a check of its own', async () => {
+  const command = zootrope('--json', '--port', '0', '--control', '0', '--check', '/report under /lock');
+  const { control } = JSON.parse((await command.line())!) as { control: string };
+  await expect(takeTurn(control)).rejects.toThrow('remove --check, and set zooOptions: { check }');
 });
 
 /** Serves a text that expects one call, saved as Windows would. */

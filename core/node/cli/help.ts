@@ -219,7 +219,8 @@ prints the connect string when it is ready, and saves nothing when it ends (Ctrl
 
 To test a program that uses ZooKeeper:
   --script FILE        the faults, one per line: "2 s: expire ana", "1 s after ana holds /lock: pause ana for 6 s"
-  --control PORT       takes faults over HTTP while it runs, from this machine only. 0 takes any free port
+  --control PORT       takes faults over HTTP while it runs, from this machine only. 0 takes any free port.
+                       In Playwright, set zooServer to its URL
   --check CLAIM        "/report under /lock": no client writes /report while another holds /lock, or overwrites what a later
                        holder wrote. May be repeated
   --out FILE.html      draws the lock at the end: who held it, and who wrote without it

@@ -31,6 +31,8 @@ interface Observed {
   flaw: string | undefined;
 }
 
+export const noRequests = 'No request reached the service.';
+
 const unseenAttempts =
   'A killed service can’t see the attempts that it refuses, unless they come from fetch or node:http in its own process. To count every attempt, use “fails 100 % of calls” instead of “kill”.';
 
@@ -40,8 +42,7 @@ export function blindSpots({ script, judged, run }: TextRun, observed: Observed)
   const blindness = observed.unseen.length > 0 ? unseenAttempts : undefined;
   // A bank that was down charged nobody, however many attempts it refused.
   const isSettled = blindness !== undefined && script.expects.length > 0 && script.expects.every(countsCharges);
-  if (calls.length === 0 && !isSettled)
-    return [{ says: flaw ?? `No request reached the service. ${blindness ?? ''}`.trim() }];
+  if (calls.length === 0 && !isSettled) return [{ says: flaw ?? `${noRequests} ${blindness ?? ''}`.trim() }];
   const charges = chargesOf(run!.trace);
   const orders = 'The bank can’t tell how many orders these calls are for. Add a line such as “expect 1 charge”.';
   if (script.expects.length === 0) {

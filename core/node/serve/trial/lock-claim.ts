@@ -217,7 +217,8 @@ function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardConte
         if (wrong) suspects.push({ atMs, zxid, session, lock, ...wrong });
       }
       if (!holder) for (const change of changes) coverage.onUnlockedWrite(session, lock, change);
-      const update = changes.find(({ type }) => type === 'setData');
+      const notesCreates = isShared && !holder && !observer.isGuest(session);
+      const update = changes.find(({ type }) => type === 'setData' || (type === 'create' && notesCreates));
       const reason = namesVersions ? 'it named a version, though one read too late fences nothing' : 'nobody held it';
       if (!holder && use.isHeld && update)
         use.note ||= `${observer.nameOf(session)} wrote ${update.path} without ${lock}, which is allowed because ${reason}`;

@@ -13,7 +13,8 @@ export function recentPaths() {
       if (paths.size > mostPaths) for (const old of [...paths].slice(0, mostPaths / 2)) paths.delete(old);
     },
     has: (path: string): boolean => paths.has(path),
-    all: (): string[] => [...paths],
+    /** The latest first. */
+    all: (): string[] => [...paths].reverse(),
   };
 }
 
@@ -27,7 +28,9 @@ export function pathHistory() {
         // On the wire, a path can be null.
         if (!('path' in part) || !part.path) continue;
         const { kind, parent } = queuePosition(part.path);
-        paths.add(kind === 'entry' ? part.path : parent);
+        // Every contender for a lock has a name of its own, and they would crowd out the other paths.
+        const isContender = kind !== 'entry' || ('mode' in part && part.mode === 'ephemeralSequential');
+        paths.add(isContender ? parent : part.path);
         uses++;
       }
     },

@@ -27,8 +27,10 @@ export function planRecovery({ observer, network }: Trial) {
    */
   async function run(trial: Trial, hasPassed: boolean, dismiss: (sessions: string[]) => void): Promise<string[]> {
     const faults = trial.plan.all.filter(({ atMs }) => atMs !== undefined);
-    // A backend may connect only when it gets its first request.
-    const backends = connected.length > 0 ? connected : observer.sessions();
+    const hasLeft = (session: string): boolean =>
+      observer.successorsOf(session).some((later) => observer.endOf(later) === 'closed');
+    // A backend may connect only when it gets its first request, or once for each.
+    const backends = connected.length > 0 ? connected : observer.sessions().filter((session) => !hasLeft(session));
     const awaited = backends.filter(trial.plan.hasAffected);
     await trial.stop();
     trial.plan.endEffects();

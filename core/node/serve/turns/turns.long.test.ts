@@ -44,6 +44,17 @@ describe.concurrent('tests that share an ensemble', () => {
     expect(await review()).toMatchObject({ coverage: 'doubtful', verdict: { status: 'unknown', faults: [] } });
   });
 
+  test('get a note for a write after a release', async (context) => {
+    const { shop, next } = await start(context);
+    const { zoo } = await next();
+    const lock = await shop.lock('/locks/seat-7');
+    await shop.create('/seats/7');
+    await lock.release();
+    await shop.create('/seats/7/receipt');
+    const note = expect.stringContaining('shop wrote /seats/7/receipt without /locks/seat-7');
+    expect(await zoo.verdict()).toMatchObject({ holds: true, claims: [{ note }] });
+  });
+
   test('count a lock that has been held since startup', async (context) => {
     const { shop, next, join } = await start(context);
     await shop.lock('/leader');
@@ -102,6 +113,17 @@ describe.concurrent('tests that share an ensemble', () => {
     expect((await next()).missing).toEqual([]);
   });
 
+  test('don’t wait for a backend that connects once for each request', async (context) => {
+    const { shop, next, join } = await start(context);
+    await shop.close();
+    const { zoo } = await next();
+    const zk = await join({ name: 'shop' });
+    await Promise.all([reconnection(zk), zoo.fault('expire shop')]);
+    await zk.exists('/seats');
+    await zk.close();
+    expect((await next()).missing).toEqual([]);
+  });
+
   test('leave no history behind, and lose their access', async (context) => {
     const { trial, control, next, join } = await start(context);
     const { zoo } = await next();
@@ -111,6 +133,7 @@ describe.concurrent('tests that share an ensemble', () => {
     await zoo.fault('1 min: cut shop');
     expect(await (await fetch(`${control.url}/state`)).json()).toMatchObject({ faults: [{}] });
     await next();
+    expect(trial.observer.paths.all().sort()).toEqual(['/locks', '/locks/seat-1', '/seats']);
     expect([trial.observer.sessions().length, trial.observer.queues(), trial.journal.events()]).toEqual([1, [], []]);
     await expect(zoo.fault('expire shop')).rejects.toThrow('turn is over');
   });
