@@ -18,7 +18,7 @@ function withoutServers({ header, records }: Trace): Trace {
 
 test('that a killed client’s session has ended is unknown without the server’s records', () => {
   const variant = variantOf(session, 'as-written');
-  const trace = play(session, { ...choicesOf(session, variant), decisions: [parseDecision('kill:ana@900')!] });
+  const trace = play(session, { ...choicesOf(session, variant), decisions: [parseDecision('kill:ana@900')] });
   const { claims } = compareLessonRuns(session, variant, trace, withoutServers(trace));
   expect(claims[0]).toMatchObject({ id: 'gone-for-good', simulated: 'holds', real: 'unknown' });
 });
