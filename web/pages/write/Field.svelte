@@ -41,6 +41,8 @@
     'fault-never-comes': 'never happens in this run',
     'cut-short': 'not tested: the run is cut short',
     'nothing-to-judge': 'not tested: there is nothing to count',
+    interrupted: 'not tested: the run was interrupted',
+    unobserved: 'not tested: the run could not see it',
   };
 
   const lines = $derived(text.split('\n'));
