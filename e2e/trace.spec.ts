@@ -8,7 +8,7 @@ import { violations } from './violations.ts';
 const unpacked = (file: string) => gunzipSync(readFileSync(file)).toString();
 const lesson = unpacked('core/fence/fixtures/real-lesson.ndjson.gz');
 const released = unpacked('e2e/fixtures/kept/d9826ab/traces/recorded.two-holders.corrected.ndjson.gz');
-const button = (page: Page, name: string) => page.getByRole('button', { name });
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const realLabel = (page: Page) => page.getByRole('status').filter({ hasText: 'Recorded on a real ZooKeeper' });
 
 function saved(content: string | Buffer): string {
@@ -36,7 +36,7 @@ test('Explore opens a real run beside its simulation, and keeps it for a reload 
   expect(await violations(page)).toEqual([]);
 
   const recordedMs = [...lesson.matchAll(/"atMs":([\d.]+)/g)].map(([, atMs]) => Number(atMs));
-  await button(page, 'Step through it: On a real ZooKeeper').click();
+  await button(page, /Step through it.*real ZooKeeper/).click();
   await steps(page).filter({ hasText: 'although Bo has taken over' }).first().click();
   expect(recordedMs).toContain(await nowMs(page));
   await button(page, 'Why?').click();
@@ -70,10 +70,11 @@ test('a text’s real run says where it differs from the simulation, and has sta
   const results = page.getByRole('region', { name: 'Results' });
   await expect(results).toContainText('granted a session timeout of 4 s');
   await expect(results.getByRole('row', { name: 'Late write' })).toContainText('not seen');
-  await button(page, 'Step through it: On a real ZooKeeper').click();
+  await button(page, /Step through it.*real ZooKeeper/).click();
   await steps(page).filter({ hasText: 'session expires' }).click();
   expect(await nowMs(page)).toBe(6660.938);
-  await expect(button(page, 'State machine').last()).toBeVisible();
+  await button(page, 'Bo: show the state machine').click();
+  await expect(page.getByText('trying.waiting').first()).toBeVisible();
 });
 
 for (const address of ['index.html', 'write.html', 'incident.html', 'explore.html#/playground'])

@@ -4,7 +4,7 @@ import { shownToken } from '../../facts/fencing-numbers.ts';
 import { grantsOf } from '../../facts/holdings.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
 import { sessionHistoryOf } from '../../facts/session-history.ts';
-import { expiriesOf, sessionRecordsOf } from '../../facts/sessions.ts';
+import { expiriesOf } from '../../facts/sessions.ts';
 import { endMsOf, type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
 import { writesOf } from '../../facts/writes.ts';
 import type { CardBox, Status } from '../../frame/stage/stage.ts';

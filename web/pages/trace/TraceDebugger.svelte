@@ -142,6 +142,7 @@
     white-space: pre-wrap;
   }
   .limits {
+    border-top: 1px solid var(--hair);
     padding-top: 8px;
   }
 </style>
