@@ -1,7 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gunzipSync } from 'node:zlib';
 import { expect, test, type Page } from 'playwright/test';
 import { isMoving } from './is-moving.ts';
 import { servePage } from './servers/serve-page.ts';
@@ -16,12 +15,12 @@ const embed = join(import.meta.dirname, '../dist/site/embed');
 const module = '<script type="module" src="/embed/zootrope-figure.js"></script>';
 
 /** Serves a page of somebody else's, with a copy of the folder `embed/`, and opens it. */
-async function open(page: Page, body: string, { policy = '', head = '', more = {} } = {}) {
+async function open(page: Page, body: string, { policy = '', head = '' } = {}) {
   const names = readdirSync(embed).filter((name) => name.endsWith('.js'));
   const copies = names.map((name) => [`/embed/${name}`, readFileSync(join(embed, name), 'utf8')]);
   const html = bare.replace('<!-- figure -->', () => body).replace('</head>', () => `${head}</head>`);
   const files = { '/': html, '/icon.svg': '', '/dark.css': dark, '/slides.js': slides, ...Object.fromEntries(copies) };
-  const site = await servePage({ ...files, ...more } as Record<string, string>, policy);
+  const site = await servePage(files as Record<string, string>, policy);
   const trouble = beyond(page, site.origin);
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(new URL(request.url()).pathname));
@@ -409,22 +408,5 @@ test('an element takes a fence’s views, as attributes or lines, under the stri
   await text!.evaluate((element) => element.setAttribute('view', 'stag'));
   await expect(text!).toContainText('there is no view "stag"; did you mean "stage"?');
   expect(site.trouble).toEqual([]);
-  site.close();
-});
-
-test('the element shows the trace of a real run, or says why it can’t', async ({ page }) => {
-  const trace = (name: string) => gunzipSync(readFileSync(`core/fence/fixtures/real-${name}.ndjson.gz`)).toString();
-  const more = { '/lesson.ndjson': trace('lesson'), '/text.ndjson': trace('text') };
-  const cases = [
-    ['trace="lesson.ndjson"', 'frozen for 18 s'],
-    ['trace="text.ndjson" view="messages"', 'Your own run (on a real ZooKeeper). Only by luck.'],
-    ['trace="text.ndjson" machine="ana/session"', 'expired'],
-    ['trace="text.ndjson" seed="3"', 'it takes no "seed"'],
-    ['trace="gone.ndjson"', 'gone.ndjson can’t be opened: the server answered with 404'],
-  ] as const;
-  const elements = cases.map(([attributes]) => `<zootrope-figure ${attributes}>A run.</zootrope-figure>`);
-  const site = await open(page, module + elements.join(''), { more });
-  for (const [at, [, text]] of cases.entries())
-    await expect(page.locator('zootrope-figure').nth(at)).toContainText(text);
   site.close();
 });

@@ -69,7 +69,6 @@ declare module 'zootrope:view-files' {
   export const simulators: {
     lesson: Lazy<typeof import('./embed/lesson-view.ts')>;
     text: Lazy<typeof import('./embed/text-view.ts')>;
-    trace: Lazy<typeof import('./embed/trace-view.ts')>;
   };
   export const charts: ById<{
     default: import('../core/frame/chart/chart.ts').ChartGraph & import('../core/views/machine.ts').MachineInput;

@@ -83,7 +83,7 @@ export function misspeltSetting(source: string): string | undefined {
   const exact = settingNames.find((name) => name === word.toLowerCase());
   if (exact) return `a setting has a colon; did you mean "${exact}: ${value}"?`;
   if (sign === '') return undefined;
-  if (['words', 'href', 'trace'].includes(word)) return `only <zootrope-figure> takes "${word}", as an attribute`;
+  if (['words', 'href'].includes(word)) return `only <zootrope-figure> takes "${word}", as an attribute`;
   const meant = meantSetting(word, settingNames);
   if (meant) return `there is no setting "${word}"; did you mean "${meant}"?`;
   return value?.includes(' ')

@@ -18,7 +18,7 @@ import { runOf, simulatorFor } from './runs.ts';
 import { dataModule, lazyImports, type Target, type Targets, targetsFor } from './target.ts';
 
 const viewNames = [...runViews, 'machine'];
-const simulators = ['lesson', 'text', 'trace'];
+const simulators = ['lesson', 'text'];
 
 const moduleOf = (make: () => string): Target => ({ kind: 'module', make });
 const storyOf = (root: string, { id }: { id: string }): string => `${root}/lessons/${id}/story.md`;

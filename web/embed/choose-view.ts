@@ -16,10 +16,6 @@ import { prebuiltTimeline } from './prebuilt-timeline.ts';
  * explains every mistake.
  */
 export async function chooseView(order: ViewOrder): Promise<CaptionedView> {
-  if (order.read('trace')) {
-    const [{ traceView }, { catalog }] = await Promise.all([simulators.trace(), wholeCatalog()]).catch(missing);
-    return traceView(order, catalog);
-  }
   const spec = withAttributes(splitSettings(order.text), order.read, 0);
   const { lesson, machine, view } = spec.settings;
   const id = lesson?.value.split('/')[0];

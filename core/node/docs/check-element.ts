@@ -36,7 +36,7 @@ export interface CheckedElement {
 }
 
 /** Without these, nothing is known about an element's run. */
-const essential = ['...', 'lesson', 'variant', 'machine', 'trace', 'content'];
+const essential = ['...', 'lesson', 'variant', 'machine', 'content'];
 const optional = ['seed', 'knobs', 'do', 'beat', 'at', 'names', 'view'];
 
 /** Checks an element with the functions that it runs in a browser, and its text as that of a fence. */
@@ -53,7 +53,6 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
   const reasons = unknown.flatMap(({ says, isMisspelt }) => (isMisspelt ? says : []));
   if (names.length > 0) reasons.push(`The page computes this element’s ${names.join(' and ')}.`);
   if (computed.includes('content')) reasons.push('Braces such as “{{”, and “<%”, are read as a template’s code.');
-  if (read('trace')) reasons.push('This element shows a trace; pass that file to zootrope check.');
   const result = (proof: Proof): CheckedElement => ({
     proof,
     text,
@@ -67,8 +66,6 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
   if (computed.some((name) => needed.includes(name))) return result(withoutClaims());
   try {
     if (!isClosed) throw new RangeError('it has no </zootrope-figure>, so it hides what follows');
-    // Only the built site knows which file its URL means.
-    if (read('trace')) return result(withoutClaims());
     if (isFenced(read, text)) return result(checkFigure(readElement(read, text, 1), { ...options, draws: false }));
     if (text === '') {
       checkLesson(read);

@@ -22,15 +22,12 @@ const ofOtherElements = new Set(
   usemap valign value version vspace width wrap`.split(/\s+/),
 );
 
-/** A page's own `track` is no typo, and has always passed `--strict`. */
-const suggested = attributeNames.filter((name) => name !== 'trace');
-
 /** Skips event handlers, and names with punctuation: `data-id`, `v-if`, `client:load`, `@click`, `[lesson]`. */
 export function unknownAttributes(names: readonly string[]): { says: string; isMisspelt: boolean }[] {
   return names
     .filter((name) => /^(?!on)[a-z]\w*$/.test(name) && !harmless.has(name) && !attributeNames.includes(name))
     .map((name) => {
-      const meant = ofOtherElements.has(name) ? undefined : meantSetting(name, suggested);
+      const meant = ofOtherElements.has(name) ? undefined : meantSetting(name, attributeNames);
       const advice = meant ? `did you mean "${meant}"?` : `its attributes are ${attributeNames.join(', ')}.`;
       return { says: `<zootrope-figure> has no attribute "${name}"; ${advice}`, isMisspelt: meant !== undefined };
     });

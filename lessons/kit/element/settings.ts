@@ -14,7 +14,7 @@ export const settingNames = [
 ] as const;
 export type FigureSettingName = (typeof settingNames)[number];
 
-export const attributeNames = [...settingNames, 'words', 'href', 'trace'];
+export const attributeNames = [...settingNames, 'words', 'href'];
 
 /** @returns the setting on this line, if it has one. No sentence begins like a setting. */
 export function settingIn(line: string): FigureSettingName | undefined {

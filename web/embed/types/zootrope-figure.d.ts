@@ -12,8 +12,6 @@ export interface ZootropeFigureAttributes {
   seed?: string | number;
   knobs?: string;
   do?: string;
-  /** The URL of a trace, to show in place of a lesson or sentences. */
-  trace?: string;
   href?: string;
   /** Shown under the figure. */
   caption?: string;
