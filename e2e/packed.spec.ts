@@ -353,9 +353,15 @@ test(
     const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
     const files = {
       'playwright.config.mjs': `export default ${JSON.stringify(config)};`,
-      'pay.spec.ts': exampleOf('From a page'),
+      'pay.spec.mjs': exampleOf('From a page'),
       'resume.mjs': exampleOf('Answer by request'),
-      'types.mts': `import { startService, type TestServiceOptions } from 'zootrope/testing';
+      'types.mts': `import { mergeTests } from 'playwright/test';
+      import { test } from 'zootrope/playwright';
+      import { startService, type TestService, type TestServiceOptions } from 'zootrope/testing';
+      declare const own: Omit<TestService, 'requests'>;
+      export const ownTest = mergeTests(test).extend({ zooService: ({}, use) => use(own) });
+      test.use({ zooServiceOptions: { text: '', chunks: ({ body }) => [body] } });
+      ownTest('', ({ zooService, zooServiceOptions }) => void zooServiceOptions?.chunks?.join(zooService.requests!()[0].url));
       export const api = await startService('', { answer: ({ url }) => url, chunks: ({ body }) => [body] });
       export const start = (options: TestServiceOptions) => startService(options.chunks!.join(), options);`,
     };
@@ -363,7 +369,7 @@ test(
     const results = await runPlaywright(folder, []).finally(() => site.close());
     expect(results).toMatchObject(Array(3).fill({ status: 'passed', errors: [] }));
     expect(execFileSync(process.execPath, ['resume.mjs'], { cwd: folder, encoding: 'utf8' })).toBe('2\n');
-    expect(typeErrors(folder, '--declaration', 'pay.spec.ts', 'types.mts')).toBe('');
+    expect(typeErrors(folder, '--declaration', 'types.mts')).toBe('');
     rmSync(folder, { recursive: true });
   },
 );

@@ -8,7 +8,6 @@
  */
 import { createRequire } from 'node:module';
 import type * as Playwright from 'playwright/test';
-import type { RequestList } from './calls/request-log.ts';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
 import { failsOrWarns, isRightlyUnused, openService } from './calls/start-service.ts';
 import type { WithFunctions } from './calls/virtual/options.ts';
@@ -51,12 +50,14 @@ const playwright = loadPlaywright();
 
 export const expect: typeof Playwright.expect = playwright.expect;
 
-/** `ZooServiceFixtures` lacks the later additions, so that a program's own implementations of it still compile. */
-type Fixtures = ZooFixtures & {
-  /** The text and options of `startService`. */
+type Fixtures = ZooFixtures & ZooServiceFixtures;
+
+type TestWith<Added extends object> = ReturnType<typeof Playwright.test.extend<Added>>;
+
+/** Only `use` is typed to take functions, since programs read the fixture's `chunks` as an array. */
+type SettableFixtures = Omit<Fixtures, 'zooServiceOptions'> & {
   zooServiceOptions: (WithFunctions<TestServiceOptions> & { text: string }) | undefined;
-  zooService: RequestList;
-} & Pick<ZooServiceFixtures, 'zooService'>;
+};
 
 interface InternalFixtures {
   _zooTurn: TestTurn | undefined;
@@ -64,9 +65,7 @@ interface InternalFixtures {
   _zooShared: TestEnsemble | undefined;
 }
 
-export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwright.test.extend<
-  Fixtures & InternalFixtures
->({
+const zooTest: TestWith<Fixtures> = playwright.test.extend<Fixtures & InternalFixtures>({
   zooServer: [undefined, { option: true }],
   _zooTurn: [
     async ({ zooServer }, use, testInfo) => {
@@ -136,6 +135,8 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     _zooReport.addService({ verdict, failsTest });
   },
 });
+
+export const test = zooTest as Pick<TestWith<SettableFixtures>, 'use'> & TestWith<Fixtures>;
 
 /** Runs the test. @returns its verdict, unless it was skipped. @throws if that fails the test. */
 async function useAndJudge(

@@ -10,7 +10,7 @@ export interface ServiceRequest {
   readonly body: string;
 }
 
-/** Not part of `TestService` or `CallsResult`, so that a program's own implementations of those still compile. */
+/** `TestService` and `CallsResult` don't require it, so that a program's own implementations of those still compile. */
 export interface RequestList {
   /** The requests that reached the service, in the order sent. Those that were dropped, or refused during a kill, are left out. */
   requests(): ServiceRequest[];

@@ -1,4 +1,5 @@
 import type { TestFault } from '../../serve/trial/outcome.ts';
+import type { RequestList } from '../request-log.ts';
 import type { CallsResult } from '../result.ts';
 import type { TryCallsOptions } from '../virtual/options.ts';
 
@@ -7,7 +8,7 @@ export interface TestServiceOptions extends Pick<TryCallsOptions, 'seed' | 'answ
   port?: number;
 }
 
-export interface TestService extends AsyncDisposable {
+export interface TestService extends AsyncDisposable, Partial<RequestList> {
   /** Such as `http://127.0.0.1:40123`. A request with any method and path is a call to the service. */
   readonly url: string;
   /**
