@@ -57,6 +57,11 @@ test('the lock is free from when its znode goes, whenever its holder hears of th
   expect(handedOn()(played('orphan-lock/corrected', how)).measured).toBeLessThan(100);
 });
 
+test('a client that joins the line behind a dead holder waits for a free lock', () => {
+  const how = { decisions: ['kill:ana@900'] };
+  expect(claimed('orphan-lock/corrected', 'handed-on', how).verdict).toBe('broken');
+});
+
 test('“the next one gets the lock” is told only of a lock that was handed on', () => {
   const how = { decisions: ['pause:bo@6000-590000'] };
   expect(claimed('dead-holder/killed', 'handed-on', how)).toMatchObject({ verdict: 'broken', didNotOccur: true });

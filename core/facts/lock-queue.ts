@@ -161,8 +161,8 @@ function endSeq(place: QueueEntry): number {
 function freeMs(from: QueueEntry, { acquired, created, asked }: QueueEntry): number {
   const end = endOf(from);
   // The holders overlap, or no client was waiting.
-  if (!end || end.seq > acquired!.seq || (created && created.seq > end.seq)) return 0;
-  return acquired!.atMs - Math.max(end.atMs, created ? 0 : (asked?.atMs ?? acquired!.atMs));
+  if (!end || end.seq > acquired!.seq || (created && created.seq > (from.deleted ?? end).seq)) return 0;
+  return acquired!.atMs - Math.max(end.atMs, (created ?? asked ?? acquired!).atMs);
 }
 
 /** @returns the step at which a lock that got no reply to its `create` finds that znode in the line. */
