@@ -16,6 +16,8 @@ export interface ServedCall {
   hasSucceeded: boolean;
   /** It was sent a 200 whose body was stalled or cut. */
   hasPartialSuccess?: boolean;
+  /** It made another request after its latest success, such as for a second page. */
+  wantsMore?: boolean;
 }
 
 interface Observed {
@@ -120,6 +122,8 @@ function whyOutcomesUnknown({ calls, isClosed }: Observed): string | undefined {
     return 'The service can’t tell a retry from a new call. Send the same Zootrope-Call header with all tries of a call, or expect a number of calls or charges.';
   if (calls.some(({ hasSucceeded, hasPartialSuccess }) => hasPartialSuccess && !hasSucceeded))
     return 'A call got a 200 with part of its body, and a server can’t see whether it needed the rest.';
+  if (calls.some(({ wantsMore }) => wantsMore))
+    return 'A call got a 200, but its last request didn’t, and a server can’t see whether it needed both. Give each request and its retries their own Zootrope-Call.';
   if (!isClosed && calls.some(({ hasSucceeded }) => !hasSucceeded))
     return 'A call has had no success, and may still be retried. It counts as failed once the service is closed.';
   return undefined;

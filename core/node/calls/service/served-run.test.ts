@@ -165,3 +165,11 @@ test.each([
   send({ label: 'b' });
   expect(verdictOfCalls(run.judge(true, { seesRefusals: false }))).toMatchObject({ status });
 });
+
+test('a call whose second page fails is not taken for a success', () => {
+  const { run, send, verdict } = served('app calls api. expect no failed call');
+  send({ label: 'list' });
+  run.addFaults('api fails the next call with 503');
+  expect([send({ label: 'list' }), verdict(true).status]).toEqual([503, 'unknown']);
+  expect([send({ label: 'list' }), verdict(true).status]).toEqual([200, 'holds']);
+});

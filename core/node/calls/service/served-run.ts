@@ -173,7 +173,7 @@ export class ServedRun {
     const [first] = ownRequestsOf(trace).values();
     const isStartUnseen = unseen.some(({ fromMs }) => fromMs <= firstRequestMs) && !first?.sent.event['isRefused'];
     const untested = blindSpots(played, {
-      calls: this.#calls,
+      calls: this.#calls.map((call) => (awaited.has(call) ? { ...call, wantsMore: false } : call)),
       guessedCallers,
       isClosed,
       unseen,
@@ -194,6 +194,7 @@ export class ServedRun {
     this.#hasStarted = true;
     this.#catchUp();
     const call = this.#callOf(attempt);
+    call.wantsMore = call.hasSucceeded;
     call.requests++;
     this.#requests++;
     return call;
@@ -247,6 +248,7 @@ export class ServedRun {
       this.#open.delete(event.request);
       if (event.outcome.type === 'succeeded') this.#bodies.forget(open.call.id, open.request.signature);
       open.call.hasSucceeded ||= event.outcome.type === 'succeeded';
+      open.call.wantsMore &&= event.outcome.type !== 'succeeded';
       if (open.call.hasSucceeded) this.#run.finish(open.call.id);
       open.request.answer.finish(event.outcome);
     }

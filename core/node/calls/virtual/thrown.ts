@@ -25,3 +25,9 @@ export function findBug(thrown: unknown, depth = 5): unknown {
     .map((inner) => findBug(inner, depth - 1))
     .find(Boolean);
 }
+
+/** @returns a clause to append to the description of a bug, or nothing. */
+export function adviceOn(bug: Error, wasAnswered: boolean): string {
+  if (bug.name === 'AssertionError') return '; to fail the call and see its story, throw a plain Error';
+  return bug instanceof TypeError && wasAnswered ? '; if it needs a certain body, set the option answer' : '';
+}

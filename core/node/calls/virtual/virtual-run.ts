@@ -23,7 +23,7 @@ import { returnedFailure } from './returned.ts';
 import { CodeSandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
 import { savedClockPatches } from './saved-clocks.ts';
 import { applyPatches, within, type ClockReading } from './scope.ts';
-import { describeThrown, findBug } from './thrown.ts';
+import { adviceOn, describeThrown, findBug } from './thrown.ts';
 
 /** A call with this many requests retries for ever, and the run is cut short. */
 const maxRequestsPerCall = 1000;
@@ -307,15 +307,11 @@ export class VirtualRun {
       sandbox.actions.push({ type: 'finish', call, ...(error && { error }) });
     } catch (thrown) {
       const [error, bug] = [describeThrown(thrown), findBug(thrown)];
-      const hint =
-        bug instanceof TypeError && this.#answered.has(call)
-          ? '; if it needs a certain body, set the option answer'
-          : '';
       const latest = this.#latest.get(call);
       // Half of a body makes a parser throw, which is a failed call like any other.
       const hasPartialReply = latest?.answer.status !== undefined && isInterrupted(latest);
       if (bug && !(hasPartialReply && (bug as Error).name !== 'ReferenceError'))
-        sandbox.fail(`your code throws ${describeThrown(bug)}${hint}`);
+        sandbox.fail(`your code throws ${describeThrown(bug)}${adviceOn(bug as Error, this.#answered.has(call))}`);
       this.#firstError ??= error;
       sandbox.actions.push({ type: 'finish', call, error });
     }
