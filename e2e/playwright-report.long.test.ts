@@ -71,6 +71,8 @@ test('the error, both pictures and both pages give a charge the same time', () =
   expect(message).toContain(`${time}  Call 2: the bank charges`);
   const drawn = [...attached('double charge', 'image/svg+xml'), ...attached('double charge', 'text/html')];
   expect(drawn.map((markup) => markup.includes(`>${time}<`))).toEqual([true, true, true, true]);
+  const [, sent] = /(\d+\.\d\d s) .*sends/.exec(message)!;
+  expect(drawn[0]).toContain(`>${sent}<`);
   expect(resultOf('many payments').errors[0]!.message).toMatch(/The text’s 500 s is \d+\.\d\d s here/);
 });
 

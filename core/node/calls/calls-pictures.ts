@@ -49,7 +49,9 @@ export function callsPicture(played: HostedRun, notes: Notes, failure: string | 
   const { rows } = sequence;
   const marked = [rows.findIndex(({ decisive }) => decisive), rows.findIndex(({ look }) => look === 'harm')];
   const focus = status === 'broken' ? marked.find((row) => row >= 0) : undefined;
-  const lines = [failure?.endsWith(why) ? undefined : failure, focus === undefined ? why : undefined].flatMap(
+  // Advice about a run that holds would distract from the failure.
+  const summary = status === 'holds' ? why.split(/(?<=\.) /)[0] : why;
+  const lines = [failure?.endsWith(why) ? undefined : failure, focus === undefined ? summary : undefined].flatMap(
     (line) => line ?? [],
   );
   const claims = lines.map((text, at): SequenceOutcome => ({ text, look: at === 0 ? 'harm' : 'plain' }));
@@ -134,10 +136,23 @@ function testSequence(played: HostedRun, notes: Notes): Sequence {
   const rows = broken ? withBreak(sequence.rows, broken, played) : sequence.rows;
   return {
     ...sequence,
-    rows: rows.map((row) => ({ ...row, atMs: Math.max(0, row.atMs + offsetMs) })),
+    rows: atSendingTimes(rows, played).map((row) => ({ ...row, atMs: Math.max(0, row.atMs + offsetMs) })),
     times: 'precise',
     omitted: `Times count from the start of the test. ${sequence.omitted ?? ''}`.trim(),
   };
+}
+
+/** A diagram dates a request by its arrival, but the story and ZooKeeper's picture by when it was sent. Rows stay in order. */
+function atSendingTimes(rows: readonly SequenceRow[], { run }: TextRun): SequenceRow[] {
+  const { records } = run!.trace;
+  let previousMs = -Infinity;
+  return rows.map((row) => {
+    const record = records[row.seqs[0]];
+    const sent = row.is === 'message' && record?.kind === 'arrive' ? records[record.cause!] : undefined;
+    const isRequest = sent?.kind === 'send' && sent.message.type === 'call';
+    previousMs = isRequest && sent.atMs >= previousMs ? sent.atMs : row.atMs;
+    return { ...row, atMs: previousMs };
+  });
 }
 
 /** The diagram doesn't always show it: a request to a paused service is drawn when the service wakes up. */
