@@ -47,7 +47,7 @@ export function compareRuns(claims: Comparison['claims'], simulated: ComparedRun
   const says = [describeVerdicts(claims.length, differing, untested), describeEvents(events, isStopped)]
     .filter(Boolean)
     .join(' ');
-  const reasons = [otherTimeout, otherTick, otherBackoff, otherOrder, blindSpot].flatMap(
+  const reasons = [otherTimeout, otherOrder, otherTick, otherBackoff, blindSpot].flatMap(
     (find) => find(simulated.trace, real.trace) ?? [],
   );
   if (reasons.length === 0 && (differing > 0 || (!isStopped && events.some(isUnpaired))))

@@ -47,7 +47,10 @@ function keyEventsOf(run: RunView, setup: Setup, seesServer: boolean): KeyEvent[
       .slice(0, 1)
       .map(({ atMs, culprit }) => ({ atMs, text: harmNames[id] + (culprit ? ` by ${run.nameOf(culprit)}` : '') })),
   );
-  return [...all, ...overlapsIn(run, setup), ...harms].map(({ text, atMs }) => ({ text: run.capitalize(text), atMs }));
+  return [...all, ...resignationsIn(run, setup), ...overlapsIn(run, setup), ...harms].map(({ text, atMs }) => ({
+    text: run.capitalize(text),
+    atMs,
+  }));
 }
 
 const harmNames = { lateWrite: 'Late write', lostUpdate: 'Lost update', deadlock: 'Deadlock' };
@@ -73,6 +76,13 @@ function clientEvents({ holds }: Setup): NamedEvent[] {
     [{ does: 'refuse' }, '’s first refused write'],
     [{ does: 'giveUp' }, ' gives up'],
   ];
+}
+
+function resignationsIn({ trace, nameOf }: RunView, { holds, believer }: Setup): KeyEvent[] {
+  if (holds !== 'election') return [];
+  return beliefsOf(trace, believer ?? holds)
+    .filter(({ toMs }) => toMs < Infinity)
+    .map(({ who, toMs }) => ({ atMs: toMs, text: `${nameOf(who)} stops acting as leader` }));
 }
 
 function overlapsIn({ trace, nameOf }: RunView, { holds, believer, permits, paths = [] }: Setup): KeyEvent[] {

@@ -156,7 +156,7 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
   });
 
   test('on three servers, however many the text has', async () => {
-    await Promise.all(
+    const results = await Promise.all(
       [
         lateWrite,
         `${lateWrite}\n3 s after ana holds the lock: pause ana for 1 s`,
@@ -165,6 +165,7 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
         'ana stands for leader\n3 s: bo stands for leader\n3 servers\n4 s: kill ana\nexpect bo leads',
       ].map((text) => expectAgreement(text, three)),
     );
+    expect(results.at(-1)!.comparison.events.map(({ text }) => text)).toContain('Ana stops acting as leader');
   });
 
   test('a fault that waits for the lock strikes before its holder knows', async () => {
