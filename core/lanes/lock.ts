@@ -90,7 +90,7 @@ export function owned(
 }
 
 /** A client pings after a third of its session timeout; a silence longer than this fraction of it is drawn. */
-const worthShowing = 0.5;
+export const worthShowing = 0.5;
 
 /**
  * @returns ZooKeeper's countdowns for silent holders. Each starts with the last message that ZooKeeper received, not

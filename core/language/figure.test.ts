@@ -80,3 +80,9 @@ test('a payment’s retries are labelled if they carry its key', () => {
   expect(requests('\nshop uses a key')).toEqual(['with a key', 'same key']);
   expect(requests('')).not.toContain('same key');
 });
+
+test('a session that a fault expires has missed no heartbeats', () => {
+  const spans = JSON.stringify(run('ana and bo take /a, work 20 s\n5 s: expire ana').figure!.lanes);
+  expect(spans).toContain('expired at 5 s');
+  expect(spans).not.toContain('no heartbeats');
+});

@@ -193,3 +193,10 @@ test('a lock that is taken from the start has a bar', async () => {
     at(0, a, () => r.set('lock', 'A', { ifAbsent: true, ttl: '5s' }));`);
   expect(periods).toMatchObject([{ look: 'keeps', label: 'lock' }]);
 });
+
+test('a write after an expiry follows the new session that it uses', async () => {
+  const rows = await rowsOf(`const zk = zookeeper('ZK');
+    at(0, a, async () => { await zk.lock('/lock'); await sleep('40s'); await zk.create('/late'); });
+    at('1s', () => fault.pause(a, '20s'));`);
+  expect(rows.join()).toMatch(/session expires.*A: Opens a new session.*create \/late/);
+});

@@ -45,7 +45,10 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
     ...bar,
     legend: standingLegend(holderWords('the lock'))[bar.look],
   }));
-  return { rows: [...rows, ...unseenExpiries(source), ...doubtNotes(source, locks)], bars: [...znodes, ...locks] };
+  return {
+    rows: [...rows, ...unseenExpiries(source), ...newSessions(source), ...doubtNotes(source, locks)],
+    bars: [...znodes, ...locks],
+  };
 }
 
 /** On a real server, only its client finds out that a session without a znode has ended. */
@@ -61,6 +64,20 @@ function unseenExpiries({ records, steps, real }: DiagramSource): DraftRow[] {
       if (type !== 'expired' || seen.has(sessions.get(step.actor))) return [];
       const text = by === 'clock' ? 'Counts its session as expired' : 'Learns that its session has expired';
       return landmark(noteAt(pointOf(step), 'wait', text));
+    }),
+  );
+}
+
+/** Without it, nothing explains why a request succeeds after `SessionExpired`. One that no request uses is left out. */
+function newSessions({ steps, marks }: DiagramSource): DraftRow[] {
+  const lastUses = new Map(marks('zk').map(({ who, seq }) => [who, seq]));
+  const expired = new Set<string>();
+  return steps('session').flatMap((step) =>
+    step.effects.flatMap(({ type }) => {
+      if (type === 'expired') expired.add(step.actor);
+      if (type !== 'connected' || !expired.delete(step.actor)) return [];
+      const isUsed = (lastUses.get(participantOf(step.actor)) ?? 0) > step.seq;
+      return isUsed ? noteAt(pointOf(step), 'plain', 'Opens a new session') : [];
     }),
   );
 }

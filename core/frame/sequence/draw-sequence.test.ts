@@ -110,3 +110,11 @@ test('an excerpt has the decisive row, and says how the cases outside it end', (
     omitted: 'Shows rows 211 to 330 of 400. Not shown: the case “Early”. It holds.',
   });
 });
+
+test('rounded times never go backwards', () => {
+  for (let atMs = 100; atMs < 300; atMs++) {
+    const rows = [atMs, atMs + 10, 5000].map((ms) => note('A', 'acts', { atMs: ms }));
+    const times = rowTimes(diagram(['A'], rows)).flatMap((time) => (time ? Number.parseFloat(time) : []));
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+  }
+});

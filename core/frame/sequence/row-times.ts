@@ -52,7 +52,7 @@ function roundedFormat(timed: readonly number[], waits: readonly number[], clock
   const grainMs = isShort || (isUnder(3000) && waits.some((ms) => ms < 90)) ? 10 : 100;
   return (atMs) => {
     // Messages only ever add to the times that an author chose, so this leans downwards. 252 ms become 0.25 s.
-    const stepMs = atMs < 10_000 && atMs % 50 < 15 ? Math.min(50, grainMs) : grainMs;
+    const stepMs = atMs < 10_000 && atMs % 50 < 20 ? Math.min(50, grainMs) : grainMs;
     const ms = Math.floor(Math.max(0, atMs) / stepMs + 0.3) * stepMs;
     if (clockMs !== undefined) return formatTimeOfDay(clockMs + ms);
     return isShort ? `${ms} ms` : formatElapsed(ms);

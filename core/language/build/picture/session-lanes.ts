@@ -5,7 +5,7 @@ import { sessionsOf } from '../../../facts/sessions.ts';
 import { emptyLane, type Lane } from '../../../frame/figure/figure.ts';
 import type { RunView } from '../../../frame/figure/run.ts';
 import { blank, ground, inTurn, laneUntil, type LookChange } from '../../../frame/figure/spans.ts';
-import { seenByServer } from '../../../lanes/lock.ts';
+import { seenByServer, worthShowing } from '../../../lanes/lock.ts';
 import { formatDuration } from '../../../text/duration.ts';
 
 /** @param lanes their countdowns are all of sessions. */
@@ -62,8 +62,10 @@ function lifeOf({ trace, instant }: RunView, who: string, session: string): Look
 function silencesOf(run: RunView, { id, faults = [], marks }: Lane, session: string): LookChange[] {
   const deaths = marks.filter(({ look }) => look === 'cross');
   const faultsMs = [...faults.map(({ fromMs }) => fromMs), ...deaths.map(({ atMs }) => atMs)].sort((a, b) => a - b);
+  // A fault can expire a session between two ordinary heartbeats.
+  const leastMs = worthShowing * (sessionsOf(run.trace).leaseMs.get(id) ?? 0);
   return seenByServer(run, id)
-    .filter((silence) => silence.session === session)
+    .filter((silence) => silence.session === session && silence.endsMs - silence.fromMs > leastMs)
     .map(({ fromMs, endsMs }) => {
       const cut = strandedOn(run.trace, id, fromMs, endsMs);
       if (cut) {
