@@ -171,6 +171,12 @@ function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardConte
     return write && holder ? ({ holder, isOver: false, isAfterLoss: true, path: write.path } as const) : undefined;
   }
 
+  /** A lock that outlives tests is taken again in the background, so the work that lost it may never notice. */
+  function noteReelection(session: string, { path }: ChangeTxn): void {
+    if (held.length === 0 || turns.lostBy(session) === undefined) return;
+    use.note ||= `${observer.nameOf(session)} lost ${lock}, took it again and wrote ${path}. The check can't tell whether that work began before the loss; to test that, add a standby`;
+  }
+
   function readersBeside({ path, session }: Ephemeral): CuratorReader[] {
     return isCuratorWriter(path)
       ? observer.possibleDowngrades(lock).filter((reader) => reader.session !== session)
@@ -196,7 +202,9 @@ function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardConte
         use.isWrittenByHolder = true;
         const turn = turns.turnOf(holder.session)!;
         for (const change of changes) written.set(change.path, { holder: holder.session, turn });
-        const readers = namesVersions || checksIn(txn).includes(holder.path) ? [] : readersBeside(holder);
+        const isFenced = namesVersions || checksIn(txn).includes(holder.path);
+        if (!isFenced) noteReelection(session, changes[0]!);
+        const readers = isFenced ? [] : readersBeside(holder);
         if (readers[0])
           suspects.push({
             atMs,

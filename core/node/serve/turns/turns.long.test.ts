@@ -68,6 +68,17 @@ describe.concurrent('tests that share an ensemble', () => {
     expect(await zoo.figure()).toContain('<svg');
   });
 
+  test('get a note if a lone leader writes after it is elected again', async (context) => {
+    const { shop, next } = await start(context);
+    await shop.lock('/leader');
+    const { zoo } = await next('/seats under /leader');
+    await Promise.all([reconnection(shop), zoo.fault('expire shop')]);
+    await shop.lock('/leader');
+    await shop.create('/seats/1');
+    const note = expect.stringContaining('shop lost /leader, took it again and wrote /seats/1');
+    expect(await zoo.verdict()).toMatchObject({ holds: true, claims: [{ note }] });
+  });
+
   test('may set up data without the lock, which their backend may not', async (context) => {
     const { shop, next, join } = await start(context);
     const { review } = await next();
