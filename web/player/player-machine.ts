@@ -1,5 +1,6 @@
 /**
- * The player: whether a run's clock is going, and what would start it. The cursor belongs to the run's source.
+ * The player: whether a run's clock is going, and what would start it. The cursor belongs to the run's source, so drawing
+ * a frame sends no event, and one player serves lessons and primers. It runs in XState's interpreter, since it is never replayed.
  *
  *   loading ──started──▶ playing ──sentenceReached──▶ reading ──after its reading time──▶ playing
  *                        playing ──blocked──▶ waiting ──pressed──▶ playing

@@ -12,7 +12,10 @@ const weights: Readonly<Record<SearchEntry['kind'], number>> = {
   term: 0.3,
   set: 0.3,
 };
-/** For a story about coordination, if the query is about an HTTP client and has a word that the story's labels lack. */
+/**
+ * For a story about coordination, if the query is about an HTTP client and has a word that the story's labels lack. The two kinds
+ * of client share their symptoms.
+ */
 const wrongAreaWeight = 0.1;
 /** For an entry that has the query's words in a row, and not just here and there. */
 const phraseBoost = 2;
@@ -36,7 +39,11 @@ export interface SearchResults {
   fits: boolean;
 }
 
-/** @returns a search that ranks entries by the rare words they share with a query, and forgives typos and unfinished words. */
+/**
+ * People paste whole log lines, in which most words say nothing.
+ *
+ * @returns a search that ranks entries by the rare words they share with a query, and forgives typos and unfinished words.
+ */
 export function createSearch(entries: readonly SearchEntry[]): (query: string) => SearchResults {
   const index = new MiniSearch<SearchEntry>({
     idField: 'href',

@@ -215,7 +215,7 @@ prints the connect string when it is ready, and saves nothing when it ends (Ctrl
   --tick-time MS       the length of a tick (default 2000). A session timeout is 2 to 20 ticks, and sessions expire on a tick
   --max-connections N  connections from one address to one server (default 0: no limit). Like ZooKeeper's maxClientCnxns,
                        whose default is 60
-  --json               prints one JSON value when ready: connectString, servers, tickTimeMs, pid
+  --json               prints one JSON value when ready: connectString, servers (host, port), tickTimeMs, pid, control
 
 To test a program that uses ZooKeeper:
   --script FILE        the faults, one per line: "2 s: expire ana", "1 s after ana holds /lock: pause ana for 6 s"

@@ -6,7 +6,11 @@ import { bundleForNode, codeHashes } from './bundle.ts';
 import { hashOf, pruneSiblings, writeWhole } from './cache.ts';
 import { type Pool, startPool } from './pool.ts';
 
-/** Makes the site's targets on worker threads. The dev server and the build both get them from here. */
+/**
+ * Makes the site's targets on worker threads, so that Vite can start at once. The dev server and the build both get them from here.
+ * Each result is cached under a hash of its lesson, its inputs and the shared code, so editing a lesson reruns only that lesson.
+ * Code counts as shared unless it is imported only through `lessons/index.ts`.
+ */
 export interface Generator {
   list(): Promise<ReadonlyMap<string, Listing>>;
   /** Makes a target after those that it needs, once. `T` is what `target.ts` gives for its kind. */
