@@ -1,6 +1,7 @@
 import { SourceMap } from 'node:module';
 import { resolve } from 'node:path';
 import type { ParsedStack } from 'vitest';
+import { engineFlags } from './engine-flags.ts';
 import { withoutTypes } from './strip-types.js';
 
 const root = resolve(import.meta.dirname, '../..').replaceAll('\\', '/');
@@ -17,20 +18,6 @@ function pointAtSource(_error: unknown, frame: ParsedStack): void {
   const origin = map.findOrigin(frame.line, frame.column);
   if ('lineNumber' in origin) Object.assign(frame, { file, line: origin.lineNumber, column: origin.columnNumber });
 }
-
-/**
- * These save CPU time. Most traces die young if there is room for them, and most code is hot for too short a time to
- * repay deep inlining.
- */
-const engineFlags = [
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=64',
-  '--no-allocation-site-pretenuring',
-  '--max-inlined-bytecode-size-cumulative=100',
-  '--no-flush-bytecode',
-  // Other workers keep every processor busy, so the collector's threads would only wait for each other.
-  '--single-threaded-gc',
-];
 
 /**
  * A project's settings with which Node imports core and the lessons itself. Vitest's module runner turns every imported

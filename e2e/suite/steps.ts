@@ -1,4 +1,5 @@
 /** Everything that `npm test`, `npm run test:all` and CI run. */
+import { engineFlags } from '../native/engine-flags.ts';
 
 /** Each suite includes the ones before it. */
 export const suites = ['quick', 'all', 'ci'] as const;
@@ -74,7 +75,13 @@ export const steps: readonly Step[] = [
   { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
   { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
   // It would use all processors, but reserves one so that the unit tests start beside it.
-  { name: 'site', suite: 'quick', processors: 'one', command: 'npm run build:site', needs: ['core'] },
+  {
+    name: 'site',
+    suite: 'quick',
+    processors: 'one',
+    command: `node ${engineFlags.join(' ')} node_modules/vite/bin/vite.js build`,
+    needs: ['core'],
+  },
 
   { name: 'live', suite: 'quick', processors: 'none', ...vitest('live'), needs: ['core', 'packages'] },
   {
