@@ -69,6 +69,12 @@ const crossedLocks = `${zk} const both = (x, y) => async () => { await zk.lock(x
 
 test.each([
   ['hang', 'at(0, a, () => b.stuck());'],
+  ['finished', "at(0, a, () => timeout('1s', () => b.stuck()));"],
+  ['stranded', 'fault.drop(b, a); at(0, a, () => b.go());'],
+  ['cutShort', "at(0, a, () => setInterval(() => b.go(), '1s')); runUntil('2.5s');"],
+])('the run ends as %s: %s', expectEnding);
+
+test.each([
   ['hang', 'at(0, a, () => b.hang());'],
   ['hang', "at(0, a, () => b.stuck()); runUntil('1s');"],
   ['hang', 'at(0, a, () => { b.stuck(); });'],
@@ -80,13 +86,10 @@ test.each([
   ['hang', `${zk} at(0, [a, c], () => zk.lock('/x'));`],
   ['finished', `${zk} at(0, [a, c], () => zk.lock('/x')); runUntil('9s');`],
   ['finished', `${zk} at(0, [a, c], async () => { await zk.lock('/x'); await sleep(Infinity); });`],
-  ['finished', "at(0, a, () => timeout('1s', () => b.stuck()));"],
   ['finished', 'at(0, a, () => timeout(Infinity, () => b.stuck()));'],
   ['finished', "at(0, a, () => b.stuck()); at('1s', () => fault.kill(a));"],
-  ['stranded', 'fault.drop(b, a); at(0, a, () => b.go());'],
   ['stranded', 'fault.pause(b, Infinity); at(0, a, () => b.go());'],
-  ['cutShort', "at(0, a, () => setInterval(() => b.go(), '1s')); runUntil('2.5s');"],
-])('the run ends as %s: %s', expectEnding);
+])('the run ends as %s: %s', { tags: 'long' }, expectEnding);
 
 const beat = "async function beat() { for (;;) { await b.go(); await sleep('1s'); } } runUntil('3s');";
 
@@ -215,7 +218,7 @@ test('labels show every argument, on one line', async () => {
   ]);
 });
 
-test('the lines of a disturbance give the same run, whatever ran before', async () => {
+test('the lines of a disturbance give the same run, whatever ran before', { tags: 'long' }, async () => {
   const source = `${a} const b = participant("B's (x)", { now: () => Date.now(), go: () => 'ok' });
     for (const ms of [0, 500]) at(ms, a, () => retry({ timeout: 50 }, async () => { await b.go(); await b.now(); }));`;
   const [written] = (await designOf(source)).cases;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { createMachine, fromPromise, stateIn } from 'xstate';
 import type { Typed } from '../trace/record.ts';
 import { compile } from './compile.ts';
@@ -40,7 +41,7 @@ test('a compiled machine does what XState does, whatever its shape', () => {
         if (!(error as Error).message.startsWith('Infinite loop')) throw error;
       }
     }),
-    { numRuns: 150 },
+    { numRuns: sampled(150) },
   );
   expect(steps).toBeGreaterThan(300);
 });

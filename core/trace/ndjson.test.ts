@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { readTrace, TraceError, writeTrace } from './ndjson.ts';
 import type { RecordKind, RecordOf, Trace, TraceHeader, TraceRecord } from './record.ts';
 
@@ -273,7 +274,7 @@ describe('for any trace', () => {
           refused++;
         }
       }),
-      { numRuns: 500 },
+      { numRuns: sampled(500) },
     );
     expect(refused).toBeGreaterThan(50);
   });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { drawSequence } from '../../frame/sequence/draw-sequence.ts';
 import { designOf } from '../fixtures/design-of.ts';
 import { barsOf, diagramOf, transcriptOf } from '../fixtures/transcript.ts';
@@ -54,7 +55,7 @@ describe('messages', () => {
     expect(rows).toEqual(['A->B: add', 'B--xA: done (lost)', 'A [wait]: Waits for ever for B']);
   });
 
-  test.each([1, 2, 3])('a fault on message %i of a ZooKeeper link is drawn', async (nth) => {
+  test.each([1, 2, 3])('a fault on message %i of a ZooKeeper link is drawn', { tags: 'long' }, async (nth) => {
     const design = `const zk = zookeeper('Z'); at(0, a, async () => { await zk.lock('/l'); await sleep('9s'); });`;
     expect((await rowsOf(`${design} fault.drop(zk, a, { nth: ${nth} })`)).join()).toContain('(lost)');
     expect((await rowsOf(`${design} fault.delay(a, zk, '1s', { nth: ${nth} })`)).join()).toContain('(1 s late)');
@@ -79,7 +80,7 @@ describe('messages', () => {
         expect(ids(/put (..)(?! \(delayed)/)).toEqual(ids(/got (..)/));
         for (const id of ids(/got (..)/)) expect(rows.find((row) => row.includes(id))).toContain('put');
       }),
-      { seed: 3, numRuns: 8 },
+      { seed: 3, numRuns: sampled(8) },
     );
   });
 });

@@ -122,11 +122,11 @@ test('a quiet search says what it tried, assumed and couldn’t judge', async ()
   expect(summary).not.toMatch(/clocks|random|budget/);
 });
 
-test('a TTL that no fault outlasts is named', async () => {
+test('a TTL that no fault outlasts is named', { tags: 'long' }, async () => {
   expect(await summaryOf(searchFixture('sms-key-kept'), 5)).toContain('nothing outlasts a TTL or timeout of 24 h');
 });
 
-test('a deadlock is found behind a loop that keeps the run going', async () => {
+test('a deadlock is found behind a loop that keeps the run going', { tags: 'long' }, async () => {
   const { counterexample } = await searchOf(`${searchFixture('deadlock')}
     at(0, db, async () => { for (;; ) await sleep('2000h'); });
     runUntil('3s');`);
@@ -146,7 +146,7 @@ test('a claim that fails in an endless run comes with a line that ends the run',
   expect(counterexample!.lines).toEqual(["fault.startAt('Shop', 0);", "runUntil('100ms');"]);
 });
 
-test('a deadlock is found despite an unrelated fault', async () => {
+test('a deadlock is found despite an unrelated fault', { tags: 'long' }, async () => {
   const source = `${searchFixture('deadlock')} at('9s', () => fault.kill(ana, { restartAfter: '1s' }));`;
   expect((await searchOf(source)).counterexample).toMatchObject({ kind: 'hang', lines: ["fault.startAt('Bo', 0);"] });
 });

@@ -6,6 +6,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { arrivalsMachine } from '../workload/arrivals.ts';
 import { peakAtWork, run, stepsAt } from '../fixtures/run.ts';
 import { limiterPolicyMachine, type LimiterPolicyInput } from './limiter-policy.ts';
@@ -65,7 +66,7 @@ describe('a hundred calls at once behind a limiter that paces', () => {
           bound,
         );
       }),
-      { numRuns: 40 },
+      { numRuns: sampled(40) },
     );
   });
 

@@ -34,7 +34,7 @@ async function attempts(text: string) {
   return seen.join(', ');
 }
 
-describe.each(['web calls api', 'web calls api\napi serves 2 calls at a time', 'web pays api'])('%j', (opening) => {
+function testFaults(opening: string) {
   test.each([
     ['kill api for 2 s', 'ECONNREFUSED at 0, ECONNREFUSED at 1, 200 at 4'],
     ['1 s: kill api for 2 s', 'ECONNRESET at 1, ECONNREFUSED at 2, 200 at 5'],
@@ -51,7 +51,10 @@ describe.each(['web calls api', 'web calls api\napi serves 2 calls at a time', '
     const charges = opening.includes('pays') ? '\nexpect at most 2 charges' : '';
     expect(await attempts(`${opening}\napi takes 2 s\n${faults}${charges}`)).toBe(expected);
   });
-});
+}
+
+describe.each(['web calls api'])('%j', testFaults);
+describe.each(['web calls api\napi serves 2 calls at a time', 'web pays api'])('%j', { tags: 'long' }, testFaults);
 
 test('the figure tells a refused connection from a timeout', async () => {
   expect((await run('shop pays the bank\nkill the bank', get)).figure()).toContain('connection is refused');

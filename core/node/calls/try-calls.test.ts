@@ -246,7 +246,7 @@ describe('a verdict', () => {
     ['ids from a counter', (url) => pay(() => `order-${orders}`)(`${url}/${++orders}`)],
     ['a pool of random bytes', (url) => sleep((pool ??= randomBytes(64)).length + Math.random() * 1000, url).then(get)],
     ['writing to standard output', () => process.stdout.write('')],
-  ])('is not spoiled by %s', async (_, work) => {
+  ])('is not spoiled by %s', { tags: 'long' }, async (_, work) => {
     expect(await beside(work)).toMatchObject({ status: 'holds' });
   });
 });
@@ -258,7 +258,7 @@ describe('a call that waits for a lost message', () => {
     'web calls api\ndrop the next message from web to api',
     'web calls api 2 times a second\n3 s: drop the next message from api to web',
     lostReply,
-  ])('hangs if it has no timeout: %s', async (text) => {
+  ])('hangs if it has no timeout: %s', { tags: 'long' }, async (text) => {
     const result = await run(text, wait);
     expect([result.status, result.why]).toEqual(['broken', expect.stringContaining('never ends')]);
     expect(result.story).toContain('is lost');

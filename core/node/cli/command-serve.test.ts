@@ -121,7 +121,7 @@ test.each([
   expect(await callZootrope('serve', ...args)).toEqual({ exit: 2, stdout: '', stderr: `zootrope: ${why}\n` });
 });
 
-test('refuses to take turns if it has a check of its own', async () => {
+test('refuses to take turns if it has a check of its own', { tags: 'long' }, async () => {
   const command = zootrope('--json', '--port', '0', '--control', '0', '--check', '/report under /lock');
   const { control } = JSON.parse((await command.line())!) as { control: string };
   await expect(takeTurn(control)).rejects.toThrow('remove --check, and set zooOptions: { check }');
@@ -155,12 +155,16 @@ test('serves a text over HTTP, takes and heals faults, and exits with its verdic
   expect(readFileSync(out, 'utf8')).toContain('2 calls');
 });
 
-test('a killed service refuses another process, and doesn’t pass a count that missed those attempts', async () => {
-  const { url, post, stop } = await serveApi();
-  await post('faults', 'kill api');
-  await expect(fetch(url)).rejects.toMatchObject({ cause: { code: 'ECONNREFUSED' } });
-  await post('heal');
-  expect((await fetch(url)).status).toBe(200);
-  const why = expect.stringContaining('can’t see the attempts that it refuses') as string;
-  expect(await stop()).toMatchObject({ verdict: { holds: false, status: 'unknown', why }, exit: 1 });
-});
+test(
+  'a killed service refuses another process, and doesn’t pass a count that missed those attempts',
+  { tags: 'long' },
+  async () => {
+    const { url, post, stop } = await serveApi();
+    await post('faults', 'kill api');
+    await expect(fetch(url)).rejects.toMatchObject({ cause: { code: 'ECONNREFUSED' } });
+    await post('heal');
+    expect((await fetch(url)).status).toBe(200);
+    const why = expect.stringContaining('can’t see the attempts that it refuses') as string;
+    expect(await stop()).toMatchObject({ verdict: { holds: false, status: 'unknown', why }, exit: 1 });
+  },
+);

@@ -82,6 +82,7 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
 
   test.each(['throw new Error("boom")', 'Promise.reject(new Error("boom"))'])(
     'nor one in which nothing catches `%s`',
+    { tags: 'long' },
     async (bug) => {
       const preload = encodeURIComponent(`process.on('SIGUSR2', () => { ${bug} })`);
       vi.stubEnv('NODE_OPTIONS', `--import=data:text/javascript,${preload}`);

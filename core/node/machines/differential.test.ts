@@ -187,11 +187,19 @@ function compare(machine: AnyStateMachine, world: World, input: object, seed: nu
 
 test.each(cases.map((row) => [row[0].id, ...row] as const))(
   '%s does under createActor what it does on the kernel',
+  { tags: 'long' },
   (_, machine, world, inputs, timers) => {
     const fired = new Set<string>();
     for (let seed = 0; seed < 20; seed++)
       compare(machine, world, { name: 'it', ...inputs[seed % inputs.length] }, seed, fired);
     expect([...fired]).toEqual(expect.arrayContaining(timers.split(' ').filter(Boolean)));
+  },
+);
+
+test.each(cases.map((row) => [row[0].id, ...row] as const))(
+  '%s does so under one seed',
+  (_, machine, world, [input]) => {
+    compare(machine, world, { name: 'it', ...input }, 0, new Set());
   },
 );
 

@@ -89,8 +89,17 @@ describe('the opponent', () => {
 });
 
 describe('the sandbox', () => {
+  async function expectError(code: string, text: string) {
+    expect((await judge(code)).verdict).toMatchObject({ verdict: 'error', text: expect.stringContaining(text) });
+  }
+
   test.each([
     ['\nwhile (true) {}', 'Line 2: This loops without ever waiting'],
+    ['fetch;', "Line 1: ReferenceError: 'fetch' is not defined"],
+    ['if (true) {\n\n', 'Line 1: SyntaxError: Unexpected token'],
+  ])('ends %j with one line', expectError);
+
+  test.each([
     ['for (;;) try { for (;;); } catch {}', 'Line 1: This loops without ever waiting'],
     ['while (true) await null;', 'Line 1: This loops without ever waiting'],
     ['for (;;) sleep(1);', 'Line 1: This makes more than 200 calls'],
@@ -99,14 +108,12 @@ describe('the sandbox', () => {
     ['const f = () => f();\nf();', 'stack overflow'],
     ['('.repeat(3000), 'Line 1: SyntaxError'],
     ['const f = () => [1, 2].map(() => setTimeout(f));\nf();', 'Line 1: This runs too often'],
-    ['fetch;', "Line 1: ReferenceError: 'fetch' is not defined"],
     ['window;', "Line 1: ReferenceError: 'window' is not defined"],
     ["work.constructor('return process')();", "ReferenceError: 'process' is not defined"],
     ["await import('fs');", 'Line 1: There is nothing to import'],
     ["await using lock = await zk.lock('/a');", 'Line 1: “using” isn’t supported'],
     ['await new Promise<string>(() => {});', 'This looks like TypeScript'],
     ['const $$ = 1;', 'Line 1: The name $$ is reserved'],
-    ['if (true) {\n\n', 'Line 1: SyntaxError: Unexpected token'],
     [';'.repeat(4001), 'the limit is 4,000 characters'],
     ["const lock = await zk.lock('/a');\nlock.isMine();", 'Line 2: TypeError: lock.isMine is not a function'],
     ["zk.create('a');\nawait sleep(99);", 'Line 1: BadArguments: create'],
@@ -114,9 +121,7 @@ describe('the sandbox', () => {
     ["throw new TypeError('a\\n\\u001b[2Jb');", 'Line 1: TypeError: a [2Jb'],
     ['Array.prototype.count = 1;', 'Line 1: TypeError'],
     ["Object.getPrototypeOf(await zk.lock('/a')).count = 1;", 'Line 1: TypeError'],
-  ])('ends %j with one line', async (code, text) => {
-    expect((await judge(code)).verdict).toMatchObject({ verdict: 'error', text: expect.stringContaining(text) });
-  });
+  ])('ends %j with one line', { tags: 'long' }, expectError);
 
   test.each(['\nreturn (', '\nmissing;', '\nfor (;;);'])('reports %j at the store’s line', async (store) => {
     expect((await judge(twoHoldersExercise.start.code, store)).verdict.marks).toMatchObject([
@@ -143,7 +148,7 @@ describe('the sandbox', () => {
     'await Promise.race([sleep(1), sleep(9).then(typo)]);',
     '[1, 2].map(typo);',
     'try { zk.exist(); } finally { return String(1); }',
-  ])('logs the typo that %j swallows', async (code) => {
+  ])('logs the typo that %j swallows', { tags: 'long' }, async (code) => {
     expect(await output(`const typo = async () => zk.exist(); ${code}`)).toEqual([
       'Caught a mistake in line 1: TypeError: zk.exist is not a function',
     ]);

@@ -1,4 +1,4 @@
 import { testSameCalls } from '../fixtures/same-calls.ts';
 
-// texts.test.ts has seeds 1 to 3.
-testSameCalls(Array.from({ length: 47 }, (_, at) => at + 4));
+// texts.test.ts has seed 1.
+testSameCalls(Array.from({ length: 49 }, (_, at) => at + 2));

@@ -1,6 +1,5 @@
 /** A lesson and its text describe the same run twice, so they are compared at many settings. */
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { figureOf } from '../../../core/frame/figure/figure-of.ts';
 import type { Figure, Span } from '../../../core/frame/figure/figure.ts';
 import { run } from '../../../core/language/index.ts';
@@ -72,8 +71,8 @@ describe.each(lessons.filter(({ text }) => text))('$id', (lesson) => {
 
   if (!lesson.text!.lanes) return;
 
-  test('its text draws the same lanes at random settings, and at the defaults', () => {
-    for (let seed = 1; seed <= sampled(8); seed++) expectSameLanes(lesson, randomKnobs(lesson, seed));
+  test('its text draws the same lanes at random settings, and at the defaults', { tags: 'long' }, () => {
+    for (let seed = 1; seed <= 8; seed++) expectSameLanes(lesson, randomKnobs(lesson, seed));
     const defaults = Object.entries(defaultKnobs(lesson)).map(([id, value]) => {
       const [, max = value] = lesson.text!.ranges?.[id] ?? [];
       return [id, Math.min(value, max)] as const;
@@ -83,7 +82,7 @@ describe.each(lessons.filter(({ text }) => text))('$id', (lesson) => {
 });
 
 // texts.long.test.ts continues to 50.
-testSameCalls([1, 2, 3]);
+testSameCalls([1]);
 
 test('orphan-lock draws Bo’s empty place in ZooKeeper’s lane, and its text draws it in his own', () => {
   const lesson = findLesson(lessons, 'orphan-lock');
