@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sampled } from '../../e2e/suite/sampled.ts';
 import { createMachine, fromPromise, stateIn } from 'xstate';
 import type { Typed } from '../trace/record.ts';
 import { compile } from './compile.ts';
@@ -41,7 +40,7 @@ test('a compiled machine does what XState does, whatever its shape', () => {
         if (!(error as Error).message.startsWith('Infinite loop')) throw error;
       }
     }),
-    { numRuns: sampled(150) },
+    { numRuns: 150 },
   );
   expect(steps).toBeGreaterThan(300);
 });

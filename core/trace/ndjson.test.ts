@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../e2e/suite/sampled.ts';
 import { readTrace, TraceError, writeTrace } from './ndjson.ts';
 import type { RecordKind, RecordOf, Trace, TraceHeader, TraceRecord } from './record.ts';
 
@@ -274,7 +273,7 @@ describe('for any trace', () => {
           refused++;
         }
       }),
-      { numRuns: sampled(500) },
+      { numRuns: 500 },
     );
     expect(refused).toBeGreaterThan(50);
   });

@@ -68,13 +68,13 @@ test('a bad text or option is refused', async () => {
 test.each([
   ['a request for a stream', ['{"str', 'eam":', ' '.repeat(200_000), 'true}'], 400],
   ['a body that is too large', Array<string>(17).fill('x'.repeat(2 ** 20)), 413],
-])('%s is refused even if it comes in pieces', async (_what, pieces, status) => {
+])('%s is refused even if it comes in pieces', { tags: 'long' }, async (_what, pieces, status) => {
   const { url } = await started('app calls api');
   const body = Readable.from(pieces.map((piece) => Buffer.from(piece)));
   expect((await fetch(url, { method: 'POST', body, duplex: 'half' })).status).toBe(status);
 });
 
-test('the bodies of waiting requests are not kept', async () => {
+test('the bodies of waiting requests are not kept', { tags: 'long' }, async () => {
   const program = `
     import { request } from 'node:http';
     import { startService } from 'zootrope/testing';

@@ -84,6 +84,7 @@ const bugs: Record<string, Bug> = {
 
 test.each(Object.entries(bugs))(
   '%s: the start and the story’s listing have its bug, and the solution doesn’t',
+  { tags: 'long' },
   async (id, bug) => {
     const lesson = lessons.find((candidate) => candidate.id === id.replace(/-\d$/, ''))!;
     const exercise = exercises.find((candidate) => candidate.id === id)!;
