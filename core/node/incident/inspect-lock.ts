@@ -11,7 +11,9 @@ import { addressesOf, type ServerAddress } from '../wire/servers.ts';
 type Znode = SnapshotState['ephemerals'][number];
 
 /** Where the recipes of kazoo and Curator keep the contenders for a path. */
-const queueSuffixes = ['', '-__lock__', '/leases', '/locks'];
+function queuePathsOf(path: string): string[] {
+  return [path, `${path}-__lock__`, joinPath(path, 'leases'), joinPath(path, 'locks')];
+}
 
 interface InspectOptions {
   /** Whether to read the znodes' data. */
@@ -65,7 +67,7 @@ export async function inspectLock(
 
   // Otherwise, this server may be behind.
   await zk.sync(path);
-  const found = await Promise.all([znodeAt(path), ...queueSuffixes.map((suffix) => queueAt(path + suffix))]);
+  const found = await Promise.all([znodeAt(path), ...queuePathsOf(path).map(queueAt)]);
   const incident = incidentOf(path, found.flat(), data);
   // While nobody waits, only its empty queue tells kazoo's semaphore from a list.
   if (incident?.purpose === 'list' && lastChange.has(`${path}-__lock__`)) incident.purpose = 'semaphore';
@@ -96,7 +98,7 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
   const tracker = new EphemeralTracker({ path: () => true, data });
   tracker.addSnapshot({ zxid: Infinity, sessions: new Map(), ephemerals });
   const incidents = incidentsIn(tracker.queues());
-  const own = incidents.find((incident) => queueSuffixes.some((suffix) => incident.path === path + suffix));
+  const own = incidents.find((incident) => queuePathsOf(path).includes(incident.path));
   const [first] = incidents;
   if (own || !first) return own;
   // Each znode in it is a lock of its own.

@@ -58,6 +58,12 @@ describe('who', needs(anyZooKeeper), () => {
     expect(free.stdout).toBe(`Nobody holds ${path}-free: it exists, and its queue is empty.\n`);
   });
 
+  test('the root can be read, and a chroot’s root can be the lock', async () => {
+    expect(await zootrope('who', server!, '/')).toMatchObject({ exit: 0, stderr: '' });
+    const { stdout } = await zootrope('who', server! + path, '/');
+    expect(stdout).toContain('ana holds /; 1 is waiting.');
+  });
+
   test('the start of a holding is reported only if the znodes show it', async () => {
     const heldSince = async () => {
       const { holders } = JSON.parse((await zootrope('who', server!, `${path}/turns`, '--json')).stdout) as {
