@@ -83,14 +83,19 @@ export async function inspectLock(
 
   async function heldBelow(): Promise<string[]> {
     const names = (await ifExists(zk.getChildren(path))) ?? [];
-    const there = await Promise.all(
-      names.slice(0, maxBelow).map(async (name) => {
-        const at = joinPath(path, name);
-        const [first] = (await ifExists(zk.getChildren(at))) ?? [];
-        return first !== undefined && (await znodeAt(joinPath(at, first))).length > 0 ? [at] : [];
-      }),
-    );
+    const there = await Promise.all(names.slice(0, maxBelow).map((name) => ifHeld(joinPath(path, name))));
     return there.flat();
+  }
+
+  /** The paths below are only a hint, so one that can't be read is left out. */
+  async function ifHeld(at: string): Promise<string[]> {
+    try {
+      const [first] = (await ifExists(zk.getChildren(at))) ?? [];
+      return first !== undefined && (await znodeAt(joinPath(at, first))).length > 0 ? [at] : [];
+    } catch (error) {
+      if ((error as Error).name === 'NoAuth') return [];
+      throw error;
+    }
   }
 }
 

@@ -58,10 +58,19 @@ describe('who', needs(anyZooKeeper), () => {
     expect(free.stdout).toBe(`Nobody holds ${path}-free: it exists, and its queue is empty.\n`);
   });
 
-  test('the root can be read, and a chroot’s root can be the lock', async () => {
-    expect(await zootrope('who', server!, '/')).toMatchObject({ exit: 0, stderr: '' });
+  test('the root of a chroot can be the lock', async () => {
     const { stdout } = await zootrope('who', server! + path, '/');
     expect(stdout).toContain('ana holds /; 1 is waiting.');
+  });
+
+  test('the root names the locks below it, even beside a znode that can’t be read', async () => {
+    const root = await ana!.create(`${path}-root`);
+    const hidden = await ana!.create(`${root}/hidden`, '', { acl: [{ perms: 2, scheme: 'world', id: 'anyone' }] });
+    const lock = await ana!.create(`${root}/report`);
+    const holder = await ana!.create(`${lock}/a-lock-`, '', { mode: 'ephemeralSequential' });
+    const answer = await zootrope('who', server! + root, '/');
+    for (const created of [holder, lock, hidden, root]) await ana!.delete(created);
+    expect(answer).toMatchObject({ exit: 0, stdout: 'Nobody holds / itself, but there are holders at /report.\n' });
   });
 
   test('the start of a holding is reported only if the znodes show it', async () => {
