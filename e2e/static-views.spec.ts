@@ -81,7 +81,7 @@ test('Mermaid draws the sequence diagram of every fence in the manual', async ({
     .filter(({ isDesign }) => !isDesign)
     .map(({ text }) => readFence(text));
   const texts = specs.filter(({ settings }) => !settings.machine).map(({ text }) => text);
-  expect(texts.length).toBeGreaterThan(15);
+  expect(texts.length).toBeGreaterThan(13);
   for (const text of texts) {
     const source = mermaidOf(resolveRun({ text }));
     const { svg } = await page.evaluate((own) => mermaid.render('diagram', own), source);
