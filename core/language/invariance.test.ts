@@ -5,7 +5,6 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sampled } from '../../e2e/suite/sampled.ts';
 import { simulate } from '../sim/simulate.ts';
 import { validate } from './build/validate.ts';
 import { tryParse } from './edit/draft.ts';
@@ -16,7 +15,7 @@ import { coverageOf } from './judge/untested.ts';
 import { counters, eventForms } from './parse/events.ts';
 import { runScript } from './run.ts';
 
-const numRuns = Number(process.env['ZOOTROPE_TEXTS'] ?? sampled(12));
+const numRuns = Number(process.env['ZOOTROPE_TEXTS'] ?? 12);
 const usualNames = ['ana', 'bo', 'cy'];
 
 const otherNames = fc.shuffledSubarray(

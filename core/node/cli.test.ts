@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const lock = 'timing-not-load/lock';
 
 test('run --json says on standard output what came out, and nothing else', async () => {
-  const { exit, stdout, stderr } = await callZootrope('run', lock, '--seed', '1', '--json');
+  const { exit, stdout, stderr } = await zootrope('run', lock, '--seed', '1', '--json');
   const value = JSON.parse(stdout) as { claims: { verdict: string }[] };
   expect(value).toMatchObject({
     lesson: 'timing-not-load',

@@ -37,14 +37,10 @@ test('a set that is not there, and a stranger in one, are a problem with a way o
   });
 });
 
-test.each(sets.map((set) => [set.id, set] as const))(
-  'a run of %s can be sent to the page',
-  { tags: 'long' },
-  (lesson, set) => {
-    const { variant, knobs, decisions } = usualRun(set);
-    const job = { lesson, variant: variant.id, knobs, decisions, task: { kind: 'run', seed: 7 } } as const;
-    const [answer] = runJob(job, allSets);
-    expect(answer?.kind).toBe('run');
-    expect(structuredClone(answer)).toEqual(answer);
-  },
-);
+test.each(sets.map((set) => [set.id, set] as const))('a run of %s can be sent to the page', (lesson, set) => {
+  const { variant, knobs, decisions } = usualRun(set);
+  const job = { lesson, variant: variant.id, knobs, decisions, task: { kind: 'run', seed: 7 } } as const;
+  const [answer] = runJob(job, allSets);
+  expect(answer?.kind).toBe('run');
+  expect(structuredClone(answer)).toEqual(answer);
+});

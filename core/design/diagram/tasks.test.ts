@@ -166,7 +166,7 @@ const demands: Record<string, string[]> = {
   ],
 };
 
-test.each(readdirSync(folder))('%s shows what its task demands', { tags: 'long' }, async (file) => {
+test.each(readdirSync(folder))('%s shows what its task demands', async (file) => {
   const { cases, findings } = await designOf(readFileSync(new URL(file, folder), 'utf8'));
   const diagram = designSequence(cases.map(({ asWritten }) => asWritten));
   expect(findings).toEqual([]);

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { timeoutsAsWritten } from '../fixtures/timeouts-as-written.ts';
 import { abandoning, timeoutsCorrected } from './call-timeout.ts';
 import { always, kazooRetry, succeeded, timeout } from '../fixtures/retry-layers.ts';
@@ -132,7 +131,7 @@ test('whatever is heard, a call is settled once, in time, unless it was taken ba
       if (end?.outcome.type === 'failed' && end.outcome.definite) expect(made).toEqual([]);
       if (end?.outcome.type === 'succeeded') expect(cancelled).toEqual([]);
     }),
-    { numRuns: sampled(500) },
+    { numRuns: 500 },
   );
 });
 

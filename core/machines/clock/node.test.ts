@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { replay } from '../../kernel/replay.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { traceVersion, type Trace } from '../../trace/record.ts';
@@ -118,6 +117,6 @@ test('whatever is written and said, hybrid times respect what may have caused wh
             expect(hybridCompare(stamp.stamp.hybrid, other.stamp.hybrid)).toBeLessThan(0);
       for (const { stamp } of list) expect(stamp.hybrid.l - stamp.wallMs).toBeLessThanOrEqual(200);
     }),
-    { numRuns: sampled(50) },
+    { numRuns: 50 },
   );
 });

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { drive } from '../fixtures/drive.ts';
 import { happens, pays, till, type Counter } from '../fixtures/charges.ts';
 import { idempotencyDefaults, idempotencyMachine } from './idempotency.ts';
@@ -326,7 +325,7 @@ describe('corrected, whatever happens', () => {
         expect(new Set(values).size).toBeLessThanOrEqual(charges.length);
         expect(trace.records.at(-1)).toMatchObject({ why: 'quiet' });
       }),
-      { numRuns: sampled(100) },
+      { numRuns: 100 },
     );
   });
 });

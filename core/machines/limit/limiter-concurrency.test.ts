@@ -6,7 +6,6 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { arrivalsMachine } from '../workload/arrivals.ts';
 import { peakAtWork, run, stepsAt } from '../fixtures/run.ts';
 import { limiterPolicyMachine, type LimiterPolicyInput } from './limiter-policy.ts';
@@ -66,7 +65,7 @@ describe('a hundred calls at once behind a limiter that paces', () => {
           bound,
         );
       }),
-      { numRuns: sampled(40) },
+      { numRuns: 40 },
     );
   });
 

@@ -133,7 +133,6 @@ describe('a standing that is as good as new', () => {
           [dropped, kept] = [ours.after, theirs.after];
         }
       }),
-      { numRuns: 100 },
     );
     expect(forgotten).toBeGreaterThan(100);
   });

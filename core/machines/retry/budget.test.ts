@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { budgeted, refused, retry, succeeded } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer, type Trial } from '../fixtures/retry-trial.ts';
 import type { Layer } from '../stack/stack.ts';
@@ -255,7 +254,7 @@ describe('as a layer', () => {
         expect(retries).toBeLessThanOrEqual(calls / 5);
         expect(settled).toHaveLength(calls);
       }),
-      { numRuns: sampled(100) },
+      { numRuns: 100 },
     );
   });
 });

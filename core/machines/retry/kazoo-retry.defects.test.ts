@@ -1,7 +1,6 @@
 /** What kazoo issue #62 was closed with, and what it does: as written and corrected. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import * as callTimeout from '../calls/call-timeout.ts';
 import { drive } from '../fixtures/drive.ts';
 import { always, inTurn, kazooRetry, retry, succeeded, timeout } from '../fixtures/retry-layers.ts';
@@ -222,7 +221,7 @@ test('whatever is heard, a command is called no more often than it may be, and s
         if (isLeftAlone) expect(settled.filter((effect) => effect.call === 'ana#1')).toHaveLength(1);
       },
     ),
-    { numRuns: sampled(300) },
+    { numRuns: 300 },
   );
 });
 

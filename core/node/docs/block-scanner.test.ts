@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { blockScanner } from './block-scanner.ts';
 
 const reference = new MarkdownIt({ html: true }).disable('inline');
@@ -22,7 +21,7 @@ test('finds the same code blocks and quotations as markdown-it', () => {
   const content = fc.constantFrom('', 'a', '```', '~~~ b', '---', '<div>', '[a]:', '[a]: b', '"c', 'a|b', '-|-', '# a');
   const line = fc.tuple(marks, content).map((parts) => parts.flat().join(''));
   const page = fc.array(line, { minLength: 3 }).map((lines) => lines.join('\n'));
-  fc.assert(fc.property(page, expectSameBlocks), { seed: 1, numRuns: sampled(2000) });
+  fc.assert(fc.property(page, expectSameBlocks), { seed: 1, numRuns: 2000 });
 });
 
 test('a long block keeps all its lines', () => expectSameBlocks(`> ~~~\n${'> a\n'.repeat(10_000)}> ~~~`));

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { fencesIn, scanFences } from './fences.ts';
 import type { PageSyntax } from './markdown.ts';
 
@@ -104,5 +103,5 @@ test('every fence that markdown-it sees is found once, with the same text', () =
       .map(({ map, content }) => ({ line: map![0] + 2, text: content.trimEnd() }));
     expect(fencesIn(source).filter((fence) => seen.some((other) => other.line === fence.line))).toMatchObject(seen);
   });
-  fc.assert(agrees, { seed: 7, numRuns: sampled(400) });
+  fc.assert(agrees, { seed: 7, numRuns: 400 });
 });

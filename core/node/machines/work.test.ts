@@ -1,7 +1,6 @@
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { replay } from '../../kernel/replay.ts';
 import { traceVersion, type RecordOf, type Trace } from '../../trace/record.ts';
 import type { CallContext } from './work.ts';
@@ -200,7 +199,7 @@ test('whatever functions say in whatever order, each call ends once as they end,
       expect(outcomes).toEqual(calls.map((_, of) => first.get(of)));
       expect(JSON.stringify(replay(trace, policy.actors()))).toBe(JSON.stringify(trace));
     }),
-    { numRuns: sampled(60) },
+    { numRuns: 60 },
   );
 });
 

@@ -9,7 +9,7 @@ const lesson = today.earlier!;
 const runOf = (id: string, seed: number, knobs = {}) =>
   play(lesson, choicesOf(lesson, variantOf(lesson, id), knobs, seed));
 
-test.each([1, 2, 5])('more claims fail than there are workers (seed %i)', { tags: 'long' }, (seed) => {
+test.each([1, 2, 5])('more claims fail than there are workers (seed %i)', (seed) => {
   const trace = runOf('as-written', seed);
   expect(failedClaimsATask(2)(trace).measured).toBeGreaterThan(trace.header.knobs['workers']!);
 });
