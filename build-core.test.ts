@@ -30,7 +30,7 @@ beforeAll(async () => {
   write('core/node/design/design-thread.ts', 'process.exit();');
   write('core/guest/main.ts', 'export const load = () => {};');
   write('core/guest/design/main.ts', 'export const load = () => {};');
-  write('core/stepper/main.ts', 'document.title = "stepper";');
+  write('core/embedding/stepper/main.ts', 'document.title = "stepper";');
   write('core/node/refused.ts', 'export class Refused extends Error {}');
   write('lessons/title.ts', `export const title = 'first';`);
   await buildCore(root);

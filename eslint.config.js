@@ -48,7 +48,7 @@ const pure = {
 
 export default defineConfig(
   globalIgnores(['dist/', 'test-results/', 'playwright-report/', '.cache/', '.svelte-check/', '**/fixtures/']),
-  globalIgnores(['core/node/', 'core/guest/', 'core/stepper/', 'e2e/', '**/*.test.ts', '**/*.js']),
+  globalIgnores(['core/node/', 'core/guest/', 'core/embedding/stepper/', 'e2e/', '**/*.test.ts', '**/*.js']),
   { linterOptions: { reportUnusedDisableDirectives: 'error' } },
   { files: ['core/**/*.ts', 'lessons/**/*.ts'], languageOptions: { parser: ts.parser }, rules: pure },
   {

@@ -50,11 +50,11 @@ const longest = [
   'core/node/client/faults.live.test.ts',
   'core/node/client/recipes.live.test.ts',
   'core/node/live/three-servers.live.long.test.ts',
-  'core/sim/differential.live.long.test.ts',
-  'core/sim/stalls.live.long.test.ts',
+  'core/simulator/sim/differential.live.long.test.ts',
+  'core/simulator/sim/stalls.live.long.test.ts',
   'core/node/cli/command-try.live.long.test.ts',
   'e2e/services/presets.live.long.test.ts',
-  'core/sim/request-table.ensemble.live.long.test.ts',
+  'core/simulator/sim/request-table.ensemble.live.long.test.ts',
   'e2e/nemesis/nemesis.live.long.test.ts',
 ];
 

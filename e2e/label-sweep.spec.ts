@@ -2,17 +2,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
-import type { Figure } from '../core/frame/figure/figure.ts';
-import { svgInPage } from '../core/frame/figure/in-page.ts';
-import { looks } from '../core/frame/figure/looks.ts';
-import { extraHeight } from '../core/frame/figure/plan-notes.ts';
-import { markupOf, svgContent } from '../core/frame/figure/svg.ts';
+import type { Figure } from '../core/pictures/frame/figure/figure.ts';
+import { svgInPage } from '../core/pictures/frame/figure/in-page.ts';
+import { looks } from '../core/pictures/frame/figure/looks.ts';
+import { extraHeight } from '../core/pictures/frame/figure/plan-notes.ts';
+import { markupOf, svgContent } from '../core/pictures/frame/figure/svg.ts';
 import { checkFigure } from '../core/node/docs/check-figure.ts';
 import { fencesIn } from '../core/node/docs/fences.ts';
-import { readFence } from '../core/fence/read-spec.ts';
-import type { ResolvedRun } from '../core/fence/resolved-run.ts';
+import { readFence } from '../core/embedding/fence/read-spec.ts';
+import type { ResolvedRun } from '../core/embedding/fence/resolved-run.ts';
 import { resolveRun, type StaticView, staticView } from '../core/node/views/index.ts';
-import type { EndingInput } from '../core/views/ending.ts';
+import type { EndingInput } from '../core/pictures/views/ending.ts';
 import { lessons } from '../lessons/index.ts';
 import { defectsOn, readDrawings } from './labels.ts';
 
@@ -97,7 +97,7 @@ test('the fences of the README and the manual have clear labels', async ({ page 
       if (!isDesign) expect.soft(await defectsIn(page, samplesOfFence(text)), `${file}:${line}`).toEqual([]);
 });
 
-const fixture = readFileSync(join(root, 'core/language/fixtures/texts.json'), 'utf8');
+const fixture = readFileSync(join(root, 'core/authoring/language/fixtures/texts.json'), 'utf8');
 const examples = (JSON.parse(fixture) as { text: string; diagnostics?: unknown }[]).filter(
   ({ diagnostics }) => !diagnostics,
 );

@@ -4,8 +4,8 @@
  *   npm run readme-picture
  */
 import { writeFileSync } from 'node:fs';
-import { svgFile } from '../core/frame/figure/in-page.ts';
-import { markupOf } from '../core/frame/figure/svg.ts';
+import { svgFile } from '../core/pictures/frame/figure/in-page.ts';
+import { markupOf } from '../core/pictures/frame/figure/svg.ts';
 import { storyBeats } from '../core/node/views/package-data.ts';
 import retries from '../lessons/how-retries-work/primer.ts';
 import { posterPlay, stillOf } from '../lessons/kit/source/open/still.ts';

@@ -6,7 +6,7 @@ import { detail, heading, nowMs, openRun, steps, view, watchForTrouble } from '.
 import { violations } from './violations.ts';
 
 const unpacked = (file: string) => gunzipSync(readFileSync(file)).toString();
-const lesson = unpacked('core/fence/fixtures/real-lesson.ndjson.gz');
+const lesson = unpacked('core/embedding/fence/fixtures/real-lesson.ndjson.gz');
 const released = unpacked('e2e/fixtures/kept/d9826ab/traces/recorded.two-holders.corrected.ndjson.gz');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const realLabel = (page: Page) => page.getByRole('status').filter({ hasText: 'Recorded on a real ZooKeeper' });
@@ -64,7 +64,7 @@ test('Explore opens a real run beside its simulation, and keeps it for a reload 
 
 test('a text’s real run says where it differs from the simulation, and has statecharts', async ({ page }) => {
   await page.goto('explore.html#/trace');
-  await choose(page, saved(unpacked('core/fence/fixtures/real-text.ndjson.gz')));
+  await choose(page, saved(unpacked('core/embedding/fence/fixtures/real-text.ndjson.gz')));
   await expect(heading(page)).toContainText('Only by luck.');
   await expect(page.getByText('The real run differs from the simulation')).toBeVisible();
   const results = page.getByRole('region', { name: 'Results' });

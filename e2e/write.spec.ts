@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { brotliCompressSync } from 'node:zlib';
 import { expect, test, type Page } from 'playwright/test';
-import { lostReply, withNewKeys } from '../core/language/own-code/fixtures/retrying.ts';
+import { lostReply, withNewKeys } from '../core/authoring/language/own-code/fixtures/retrying.ts';
 import { writeTrace } from '../core/trace/ndjson.ts';
 import { downloadLimits } from './download-limits.ts';
 import { watchForTrouble } from './page.ts';

@@ -1,12 +1,12 @@
 /** The primers as Explore and the command line run them. Their own pages don't load this. */
-import { isSkip, isSuccess } from '../core/facts/calls.ts';
-import { savedBy } from '../core/facts/report.ts';
-import { stepsOf } from '../core/facts/steps.ts';
-import type { LaneOf } from '../core/frame/figure/run.ts';
-import { service } from '../core/lanes/calls.ts';
-import { lock } from '../core/lanes/lock.ts';
-import { connection, session } from '../core/lanes/session.ts';
-import { activityLane } from '../core/lanes/states.ts';
+import { isSkip, isSuccess } from '../core/analysis/facts/calls.ts';
+import { savedBy } from '../core/analysis/facts/report.ts';
+import { stepsOf } from '../core/analysis/facts/steps.ts';
+import type { LaneOf } from '../core/pictures/frame/figure/run.ts';
+import { service } from '../core/pictures/lanes/calls.ts';
+import { lock } from '../core/pictures/lanes/lock.ts';
+import { connection, session } from '../core/pictures/lanes/session.ts';
+import { activityLane } from '../core/pictures/lanes/states.ts';
 import type { Trace } from '../core/trace/record.ts';
 import type { Model } from './kit/model.ts';
 import { share, topic } from './kit/outcome/note.ts';

@@ -32,7 +32,7 @@ declare module 'zootrope:opening-takes' {
 
 /** The statecharts of all machines, by id; made from the machines by web/build/charts/charts.ts. */
 declare module 'zootrope:statecharts' {
-  type Chart = import('../core/frame/chart/chart.ts').Chart;
+  type Chart = import('../core/pictures/frame/chart/chart.ts').Chart;
   export const charts: Readonly<Record<string, () => Promise<{ default: Chart }>>>;
 }
 
@@ -57,21 +57,21 @@ declare module 'zootrope:figures' {
 declare module 'zootrope:view-files' {
   type Lazy<Module> = () => Promise<Module>;
   type ById<Module> = Readonly<Record<string, Lazy<Module>>>;
-  type CatalogFile = { catalog: import('../core/fence/catalog.ts').Catalog };
+  type CatalogFile = { catalog: import('../core/embedding/fence/catalog.ts').Catalog };
 
   export const views: {
-    timeline: Lazy<typeof import('../core/views/timeline.ts')>;
-    stage: Lazy<typeof import('../core/views/stage.ts')>;
-    messages: Lazy<typeof import('../core/views/messages.ts')>;
-    statechart: Lazy<typeof import('../core/views/statechart.ts')>;
-    machine: Lazy<typeof import('../core/views/machine.ts')>;
+    timeline: Lazy<typeof import('../core/pictures/views/timeline.ts')>;
+    stage: Lazy<typeof import('../core/pictures/views/stage.ts')>;
+    messages: Lazy<typeof import('../core/pictures/views/messages.ts')>;
+    statechart: Lazy<typeof import('../core/pictures/views/statechart.ts')>;
+    machine: Lazy<typeof import('../core/pictures/views/machine.ts')>;
   };
   export const simulators: {
     lesson: Lazy<typeof import('./embed/lesson-view.ts')>;
     text: Lazy<typeof import('./embed/text-view.ts')>;
   };
   export const charts: ById<{
-    default: import('../core/frame/chart/chart.ts').ChartGraph & import('../core/views/machine.ts').MachineInput;
+    default: import('../core/pictures/frame/chart/chart.ts').ChartGraph & import('../core/pictures/views/machine.ts').MachineInput;
   }>;
   export const timelines: ById<import('./embed/prebuilt-timeline.ts').TimelineFile>;
   export const endings: import('./embed/ending-view.ts').EndingFiles;

@@ -1,6 +1,6 @@
 /** The globals that Node has and QuickJS lacks, on the clock and the seed of the run. */
 
-import { streams } from '../sim/server/streams.ts';
+import { streams } from '../simulator/sim/server/streams.ts';
 import { GuestAbortController, GuestAbortSignal } from './abort.ts';
 import { guestConsole } from './console.ts';
 import { patchDate } from './date.ts';

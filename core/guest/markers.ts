@@ -1,7 +1,7 @@
 import { discard, noteCaught, noteThrown, watched } from './errors.ts';
 import { current, enterLine, noteCondition, resumeLine } from './turn.ts';
 
-/** What core/sandbox/instrument.ts makes the code call. */
+/** What core/authoring/sandbox/instrument.ts makes the code call. */
 export const markers = {
   line: enterLine,
   resume<T>(line: number, value: T): T {

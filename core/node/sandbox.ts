@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { createContext, Script } from 'node:vm';
-import { ProgramError } from '../sandbox/program-error.ts';
-import { openSandbox, type Sandbox } from '../sandbox/sandbox.ts';
+import { ProgramError } from '../authoring/sandbox/program-error.ts';
+import { openSandbox, type Sandbox } from '../authoring/sandbox/sandbox.ts';
 import { packageFile } from './wire/version.ts';
 
 declare const WebAssembly: { Module: new (bytes: Uint8Array) => object };

@@ -17,7 +17,7 @@ function cpuMsOf(work) {
 }
 
 async function fixedDesign(name) {
-  const source = readFileSync(new URL(`../../core/design/fixtures/search/${name}.js`, import.meta.url), 'utf8');
+  const source = readFileSync(new URL(`../../core/authoring/design/fixtures/search/${name}.js`, import.meta.url), 'utf8');
   return loadDesign(await openDesignSandbox(), source.replace('isFixed = false', 'isFixed = true'));
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { streams } from '../../core/sim/server/streams.ts';
+import { streams } from '../../core/simulator/sim/server/streams.ts';
 import { clientFaults, faultsFrom } from './faults.ts';
 
 const firstFrom = (seed: number, count: number) => {

@@ -1,5 +1,5 @@
 import { shuffled } from '../../core/machines/session/behaviour.ts';
-import { uniformMs, type Draw } from '../../core/sim/server/streams.ts';
+import { uniformMs, type Draw } from '../../core/simulator/sim/server/streams.ts';
 
 /** What can happen to a server, or to its links to the others. Stopped processes resume, and killed ones restart from their disk. */
 export const serverFaults = [

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientPresets, connect } from '../../core/node/client.ts';
-import { committedIn } from '../../core/incident/read-history.ts';
-import { serverFilesIn } from '../../core/incident/files.ts';
-import { firstBytes } from '../../core/archive/stored-file.ts';
+import { committedIn } from '../../core/incidents/read-history.ts';
+import { serverFilesIn } from '../../core/incidents/files.ts';
+import { firstBytes } from '../../core/incidents/archive/stored-file.ts';
 import { filesAt } from '../../core/node/incident/find-files.ts';
-import { streams } from '../../core/sim/server/streams.ts';
+import { streams } from '../../core/simulator/sim/server/streams.ts';
 import type { Transaction } from '../../core/zk/disk/transaction.ts';
 import { startEnsemble, type RunningEnsemble } from '../servers/start-ensemble.ts';
 import { committed } from './committed.ts';

@@ -1,8 +1,8 @@
 import { test } from 'vitest';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
-import { planStage } from '../../core/frame/stage/plan.ts';
-import { instantAt } from '../../core/frame/stage/track.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
+import { planStage } from '../../core/pictures/frame/stage/plan.ts';
+import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { storyBeats } from '../../core/node/views/package-data.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { fallacyPicture } from '../../lessons/extras/fallacy-pictures.ts';

@@ -5,9 +5,9 @@
  *   sessions, expiries, znodes the transaction log; a znode's data is from the request that wrote it
  *   replies, watches           what the clients received
  */
-import { sessionsOf } from '../../core/facts/sessions.ts';
-import { znodeRecord } from '../../core/sim/replica/znode-record.ts';
-import type { RecordBody } from '../../core/sim/server/outbox.ts';
+import { sessionsOf } from '../../core/analysis/facts/sessions.ts';
+import { znodeRecord } from '../../core/simulator/sim/replica/znode-record.ts';
+import type { RecordBody } from '../../core/simulator/sim/server/outbox.ts';
 import { fieldOf, numberOf, operationOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { ArriveRecord, Trace, TraceRecord } from '../../core/trace/record.ts';

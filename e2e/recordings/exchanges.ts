@@ -1,5 +1,5 @@
 /** Pairs each request in the clients' trace with its reply, and with its line in the server's log. */
-import { killed } from '../../core/facts/faults.ts';
+import { killed } from '../../core/analysis/facts/faults.ts';
 import { numberOf, textOf } from '../../core/trace/fields.ts';
 import type { ArriveRecord, SendRecord, Trace, TraceRecord } from '../../core/trace/record.ts';
 import type { LoggedRequest } from './server-log.ts';

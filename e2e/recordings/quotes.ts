@@ -1,5 +1,5 @@
 /** Which endings are recorded, and which lines of the server's log each run shows. */
-import { sessionsOf } from '../../core/facts/sessions.ts';
+import { sessionsOf } from '../../core/analysis/facts/sessions.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import type { LogQuote } from '../../lessons/kit/source/finished/recorded-take.ts';
 import type { LogLine } from './server-log.ts';

@@ -6,7 +6,7 @@
 import fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { designOf } from '../../core/design/fixtures/design-of.ts';
+import { designOf } from '../../core/authoring/design/fixtures/design-of.ts';
 import type { Server } from '../servers/run-server.ts';
 import { findRedis, startRedis } from '../servers/start-redis.ts';
 import { needs } from '../suite/needs.ts';

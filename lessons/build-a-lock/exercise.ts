@@ -1,4 +1,4 @@
-import { firstOverlap } from '../../core/facts/programs.ts';
+import { firstOverlap } from '../../core/analysis/facts/programs.ts';
 import type { Exercise, SceneRun } from '../kit/exercise/exercise.ts';
 import { lockRules, type LockScene } from './rules.ts';
 

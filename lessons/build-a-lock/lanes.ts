@@ -1,12 +1,12 @@
-import { claimsOf } from '../../core/facts/claims.ts';
-import { expiriesOf } from '../../core/facts/sessions.ts';
-import type { Holding } from '../../core/facts/holdings.ts';
-import { effectsIn, type Step, stepsOf } from '../../core/facts/steps.ts';
-import type { Arrow, Band, Lane, Mark } from '../../core/frame/figure/figure.ts';
-import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
-import { beliefs } from '../../core/lanes/beliefs.ts';
-import { lockSpans } from '../../core/lanes/lock.ts';
-import { stopAt } from '../../core/lanes/states.ts';
+import { claimsOf } from '../../core/analysis/facts/claims.ts';
+import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
+import type { Holding } from '../../core/analysis/facts/holdings.ts';
+import { effectsIn, type Step, stepsOf } from '../../core/analysis/facts/steps.ts';
+import type { Arrow, Band, Lane, Mark } from '../../core/pictures/frame/figure/figure.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
+import { lockSpans } from '../../core/pictures/lanes/lock.ts';
+import { stopAt } from '../../core/pictures/lanes/states.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 
 function holdings({ trace, endMs }: RunView): Holding[] {

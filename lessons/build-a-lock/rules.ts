@@ -1,8 +1,8 @@
 /** The runs and the judge that the three exercises share. Each level adds rules to those before it. */
 
-import { actsOf, hasLeft, jobsOf, placeAt } from '../../core/facts/programs.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
-import type { Attack, GoalFailure, RunPlan } from '../../core/search/opponent.ts';
+import { actsOf, hasLeft, jobsOf, placeAt } from '../../core/analysis/facts/programs.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
+import type { Attack, GoalFailure, RunPlan } from '../../core/analysis/search/opponent.ts';
 import {
   cueStrike,
   durationOf,
@@ -11,7 +11,7 @@ import {
   strikeWith,
   waitsOf,
   type Strike,
-} from '../../core/search/strikes.ts';
+} from '../../core/analysis/search/strikes.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';

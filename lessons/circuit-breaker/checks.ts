@@ -1,9 +1,9 @@
-import { breakerSteps, openingsOf, type BreakerStep } from '../../core/facts/breaker.ts';
-import { isIn } from '../../core/frame/figure/spans.ts';
+import { breakerSteps, openingsOf, type BreakerStep } from '../../core/analysis/facts/breaker.ts';
+import { isIn } from '../../core/pictures/frame/figure/spans.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { deathOf, type Outage } from '../../core/facts/faults.ts';
-import { isComplete, endMsOf } from '../../core/facts/steps.ts';
-import { type Check, didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
+import { deathOf, type Outage } from '../../core/analysis/facts/faults.ts';
+import { isComplete, endMsOf } from '../../core/analysis/facts/steps.ts';
+import { type Check, didNotHappen, type Finding, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { serviceOutages } from './two-servers.ts';
 
 /** How many recent calls are judged, and after how long an unanswered call counts as failed. */

@@ -1,7 +1,7 @@
 /** The fault that the story's reader times, and what its replies quote and depend on. */
 
-import { errorIn } from '../../core/facts/calls.ts';
-import { oncePerTrace, stepsOf } from '../../core/facts/steps.ts';
+import { errorIn } from '../../core/analysis/facts/calls.ts';
+import { oncePerTrace, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import type { Lesson } from '../kit/lesson.ts';

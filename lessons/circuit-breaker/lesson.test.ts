@@ -3,8 +3,8 @@ import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
-import { type Act, breakerStory, served } from '../../core/check/fixtures/breaker-story.ts';
-import { claimed, played } from '../../core/check/fixtures/played.ts';
+import { type Act, breakerStory, served } from '../../core/analysis/check/fixtures/breaker-story.ts';
+import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
 import { opensAtFailure, opensInTime, opensOnlyWhenSick, refusesNobody } from './checks.ts';
 
 test('the breaker of a healthy service refuses a third of all calls', { tags: 'long' }, () => {

@@ -1,9 +1,9 @@
 /** When a circuit breaker opened, and whether it had a reason to. */
 
-import { harmAt, missedDeadline } from '../../core/check/harm.ts';
-import { breakerSteps, openingsOf, mostProbes } from '../../core/facts/breaker.ts';
-import { endMsOf } from '../../core/facts/steps.ts';
-import { isIn } from '../../core/frame/figure/spans.ts';
+import { harmAt, missedDeadline } from '../../core/analysis/check/harm.ts';
+import { breakerSteps, openingsOf, mostProbes } from '../../core/analysis/facts/breaker.ts';
+import { endMsOf } from '../../core/analysis/facts/steps.ts';
+import { isIn } from '../../core/pictures/frame/figure/spans.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';

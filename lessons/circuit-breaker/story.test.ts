@@ -1,9 +1,9 @@
 /** Checks what the story says against the breaker's own records, the stage and the judge. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { breakerOf, openingsOf } from '../../core/facts/breaker.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { instantAt } from '../../core/frame/stage/track.ts';
+import { breakerOf, openingsOf } from '../../core/analysis/facts/breaker.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { currentCaptions } from '../kit/source/finished/current-captions.ts';

@@ -1,12 +1,12 @@
 /** A service that an open breaker helps: after a stall, a busy server can't catch up until the calls stop. */
 
-import { balancedService, behindBreaker, type Traffic } from '../../core/cast/breaker.ts';
-import { type Outage, outagesOf } from '../../core/facts/faults.ts';
-import { oncePerTrace, stepsOf } from '../../core/facts/steps.ts';
+import { balancedService, behindBreaker, type Traffic } from '../../core/simulator/cast/breaker.ts';
+import { type Outage, outagesOf } from '../../core/analysis/facts/faults.ts';
+import { oncePerTrace, stepsOf } from '../../core/analysis/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { BreakerRules } from '../../core/machines/breaker/rules.ts';
 import type { Layer } from '../../core/machines/stack/stack.ts';
-import type { Cue } from '../../core/scenario/scenario.ts';
+import type { Cue } from '../../core/simulator/scenario/scenario.ts';
 import { numberOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
 

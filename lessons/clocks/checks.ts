@@ -1,6 +1,6 @@
-import { harmAt, neverHappens } from '../../core/check/harm.ts';
-import { isComplete, stepsOf, stepsInto, effectsIn } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
+import { harmAt, neverHappens } from '../../core/analysis/check/harm.ts';
+import { isComplete, stepsOf, stepsInto, effectsIn } from '../../core/analysis/facts/steps.ts';
+import { didNotHappen, type Check, type Finding } from '../../core/analysis/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';

@@ -1,11 +1,11 @@
-import { getsTheLock } from '../../core/check/handed-on.ts';
-import { harmAt, neverHappens, missedDeadline } from '../../core/check/harm.ts';
-import { killed } from '../../core/facts/faults.ts';
-import { seesZnodes } from '../../core/facts/znodes.ts';
+import { getsTheLock } from '../../core/analysis/check/handed-on.ts';
+import { harmAt, neverHappens, missedDeadline } from '../../core/analysis/check/harm.ts';
+import { killed } from '../../core/analysis/facts/faults.ts';
+import { seesZnodes } from '../../core/analysis/facts/znodes.ts';
 import { numberOf } from '../../core/trace/fields.ts';
-import { handoversOf, endOf, hadTheLock, wasEvicted, placesOf } from '../../core/facts/lock-queue.ts';
-import { isComplete, stepsInto, stepsOf, effectsIn } from '../../core/facts/steps.ts';
-import { didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
+import { handoversOf, endOf, hadTheLock, wasEvicted, placesOf } from '../../core/analysis/facts/lock-queue.ts';
+import { isComplete, stepsInto, stepsOf, effectsIn } from '../../core/analysis/facts/steps.ts';
+import { didNotHappen, type Finding, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { formatRoughDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { stuckInLine } from '../kit/outcome/locks.ts';

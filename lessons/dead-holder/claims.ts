@@ -1,7 +1,7 @@
 /** What this lesson and its earlier edition both claim. */
 
-import { getsTheLock, handedOn, handedOnToAll, heldWhileHung, passedOn } from '../../core/check/handed-on.ts';
-import { all } from '../../core/check/verdict.ts';
+import { getsTheLock, handedOn, handedOnToAll, heldWhileHung, passedOn } from '../../core/analysis/check/handed-on.ts';
+import { all } from '../../core/analysis/check/verdict.ts';
 import { keptWhileAlive, staysWithTheDead } from './checks.ts';
 
 /** @param killed the variants in which Ana is killed. */

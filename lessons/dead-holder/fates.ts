@@ -1,7 +1,7 @@
 /** What can happen to Ana while she holds the lock. */
 
-import type { Fault } from '../../core/scenario/faults.ts';
-import type { Cue } from '../../core/scenario/scenario.ts';
+import type { Fault } from '../../core/simulator/scenario/faults.ts';
+import type { Cue } from '../../core/simulator/scenario/scenario.ts';
 import { choice, ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 
 export const [crashes, isToldToStop, hangs, isLeftAlone] = [0, 1, 3, 4];

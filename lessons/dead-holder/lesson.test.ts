@@ -7,8 +7,8 @@ import { whatHappened } from '../kit/outcome/outcome.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import { keptWhileAlive } from './checks.ts';
 import lesson from './lesson.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
-import { played, unheard } from '../../core/check/fixtures/played.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
+import { played, unheard } from '../../core/analysis/check/fixtures/played.ts';
 
 test('claims that can fail do', () => {
   const brokenIn = (id: string, knobs: Record<string, number>) =>

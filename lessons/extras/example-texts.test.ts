@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { run } from '../../core/language/index.ts';
-import { verdictOf } from '../../core/language/judge/verdict.ts';
+import { run } from '../../core/authoring/language/index.ts';
+import { verdictOf } from '../../core/authoring/language/judge/verdict.ts';
 import { exampleTexts } from './example-texts.ts';
 
 test('texts to begin with are played, and some expect what isn’t so', () => {

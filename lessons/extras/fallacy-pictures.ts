@@ -1,15 +1,15 @@
 /** The stage draws neither distance, nor size, nor what a worker spends its time on. Three fallacies are about those. */
 
 import { range } from '../../core/collections/range.ts';
-import type { Box, Shape } from '../../core/frame/figure/shape.ts';
-import { queueWords } from '../../core/frame/stage/call-words.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
-import { ease, Pen } from '../../core/frame/stage/pen.ts';
-import type { StagePlan } from '../../core/frame/stage/plan.ts';
-import { type LivePosition, momentOf, type StagePosition } from '../../core/frame/stage/playback.ts';
-import { boxesOfKind, inset, isAlive, middleOf } from '../../core/frame/stage/scene.ts';
-import type { PartOf, Stage, StageJob } from '../../core/frame/stage/stage.ts';
-import { type Instant, valueAt } from '../../core/frame/stage/track.ts';
+import type { Box, Shape } from '../../core/pictures/frame/figure/shape.ts';
+import { queueWords } from '../../core/pictures/frame/stage/call-words.ts';
+import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
+import { ease, Pen } from '../../core/pictures/frame/stage/pen.ts';
+import type { StagePlan } from '../../core/pictures/frame/stage/plan.ts';
+import { type LivePosition, momentOf, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
+import { boxesOfKind, inset, isAlive, middleOf } from '../../core/pictures/frame/stage/scene.ts';
+import type { PartOf, Stage, StageJob } from '../../core/pictures/frame/stage/stage.ts';
+import { type Instant, valueAt } from '../../core/pictures/frame/stage/track.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Fallacy } from './fallacies.ts';
 import { faultMs, latenciesMs, packetMs, startMs, workMs } from './fallacy-runs.ts';

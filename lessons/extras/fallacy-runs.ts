@@ -1,11 +1,11 @@
 /** A small system for each fallacy, in which one thing decides whether it is true. */
 
-import { registered } from '../../core/cast/registries.ts';
-import { sessionActor } from '../../core/cast/session.ts';
+import { registered } from '../../core/simulator/cast/registries.ts';
+import { sessionActor } from '../../core/simulator/cast/session.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { submit } from '../../core/machines/session/events.ts';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 import { threadedApp } from '../how-breakers-work/cast.ts';
 import { fixed, retrying } from '../how-retries-work/cast.ts';
 import { oneClient, timeoutMs } from '../how-sessions-work/cast.ts';

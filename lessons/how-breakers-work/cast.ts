@@ -1,10 +1,10 @@
-import { flakyService } from '../../core/cast/breaker.ts';
-import { visibleCalls } from '../../core/cast/visible-calls.ts';
+import { flakyService } from '../../core/simulator/cast/breaker.ts';
+import { visibleCalls } from '../../core/simulator/cast/visible-calls.ts';
 import { breakerAsWritten, type BreakerRules } from '../../core/machines/breaker/rules.ts';
 import { bulkheadMachine } from '../../core/machines/limit/bulkhead.ts';
 import { breakerLayer, endpointLayer, timeoutLayer } from '../../core/machines/stack/call-layers.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 
 const threads = 12;

@@ -1,4 +1,4 @@
-import { callTurns, healths } from '../../core/cast/visible-calls.ts';
+import { callTurns, healths } from '../../core/simulator/cast/visible-calls.ts';
 import { callKnobs, healthControls, trafficControl } from '../kit/source/open/call-controls.ts';
 import { type BeatSetup, definePrimer } from '../kit/source/open/primer.ts';
 import { threadedApp } from './cast.ts';

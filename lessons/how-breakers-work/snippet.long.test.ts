@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { callTurns, healths } from '../../core/cast/visible-calls.ts';
-import { applyDecisions, type Decision } from '../../core/scenario/decision.ts';
-import { simulateInto } from '../../core/sim/simulate.ts';
+import { callTurns, healths } from '../../core/simulator/cast/visible-calls.ts';
+import { applyDecisions, type Decision } from '../../core/simulator/scenario/decision.ts';
+import { simulateInto } from '../../core/simulator/sim/simulate.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { TraceRecord, Typed } from '../../core/trace/record.ts';
 import { findPython } from '../../e2e/servers/find-program.ts';

@@ -1,12 +1,12 @@
-import { sessionActor } from '../../core/cast/session.ts';
-import { lockActor } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/simulator/cast/session.ts';
+import { lockActor } from '../../core/simulator/cast/zookeeper.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { appenderMachine } from '../../core/machines/report/appender.ts';
 import { reportMachine } from '../../core/machines/report/report.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { submit } from '../../core/machines/session/events.ts';
 import { createEmpty } from '../../core/machines/session/replies.ts';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 
 const path = '/lock';
 const latencyMs = 500;

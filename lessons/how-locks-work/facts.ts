@@ -1,7 +1,7 @@
-import { type Harm, harmAt } from '../../core/check/harm.ts';
-import { savedBy, writerOf } from '../../core/facts/report.ts';
-import type { Step } from '../../core/facts/steps.ts';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import { type Harm, harmAt } from '../../core/analysis/check/harm.ts';
+import { savedBy, writerOf } from '../../core/analysis/facts/report.ts';
+import type { Step } from '../../core/analysis/facts/steps.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 import { nameOf } from '../../core/text/names.ts';
 import type { Feed } from '../../core/trace/feed.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
-import { planStage } from '../../core/frame/stage/plan.ts';
-import { instantAt } from '../../core/frame/stage/track.ts';
-import { streams } from '../../core/sim/server/streams.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
+import { planStage } from '../../core/pictures/frame/stage/plan.ts';
+import { instantAt } from '../../core/pictures/frame/stage/track.ts';
+import { streams } from '../../core/simulator/sim/server/streams.ts';
 import { choose } from '../kit/choose.ts';
 import { beatsOf, openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/source/open/beat-play.ts';

@@ -1,4 +1,4 @@
-import { writerOf } from '../../core/facts/report.ts';
+import { writerOf } from '../../core/analysis/facts/report.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { count } from '../kit/knobs.ts';
 import type { BeatControl } from '../kit/source/open/controls.ts';

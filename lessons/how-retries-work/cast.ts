@@ -1,5 +1,5 @@
-import { actorsFor } from '../../core/cast/groups.ts';
-import { serviceMs, visibleCalls } from '../../core/cast/visible-calls.ts';
+import { actorsFor } from '../../core/simulator/cast/groups.ts';
+import { serviceMs, visibleCalls } from '../../core/simulator/cast/visible-calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
 import { retryBudgetMachine } from '../../core/machines/retry/budget-layer.ts';
@@ -9,7 +9,7 @@ import { endpointLayer, retryLayer } from '../../core/machines/stack/call-layers
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
 import { workerQueueMachine } from '../../core/machines/tasks/worker-queue.ts';
 import { flakyServiceMachine } from '../../core/machines/workload/flaky-service.ts';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 
 export const fixed: Backoff = { kind: 'fixed', baseMs: 1000 };

@@ -1,5 +1,5 @@
-import { isSuccess } from '../../core/facts/calls.ts';
-import type { Step } from '../../core/facts/steps.ts';
+import { isSuccess } from '../../core/analysis/facts/calls.ts';
+import type { Step } from '../../core/analysis/facts/steps.ts';
 import type { Feed } from '../../core/trace/feed.ts';
 import { numberOf } from '../../core/trace/fields.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { healths } from '../../core/cast/visible-calls.ts';
-import { simulateInto } from '../../core/sim/simulate.ts';
+import { healths } from '../../core/simulator/cast/visible-calls.ts';
+import { simulateInto } from '../../core/simulator/sim/simulate.ts';
 import type { TraceRecord } from '../../core/trace/record.ts';
 import { findPython } from '../../e2e/servers/find-program.ts';
 import { needs } from '../../e2e/suite/needs.ts';

@@ -1,7 +1,7 @@
-import { registered } from '../../core/cast/registries.ts';
-import { sessionActor } from '../../core/cast/session.ts';
+import { registered } from '../../core/simulator/cast/registries.ts';
+import { sessionActor } from '../../core/simulator/cast/session.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 
 const latencyMs = 500;
 export const timeoutMs = 12_000;

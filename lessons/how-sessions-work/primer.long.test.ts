@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { boxesOfKind, isAlive } from '../../core/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import { boxesOfKind, isAlive } from '../../core/pictures/frame/stage/scene.ts';
+import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/source/open/beat-play.ts';
 import primer from './primer.ts';

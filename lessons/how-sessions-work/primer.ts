@@ -1,4 +1,4 @@
-import { isInState } from '../../core/facts/steps.ts';
+import { isInState } from '../../core/analysis/facts/steps.ts';
 import type { Feed } from '../../core/trace/feed.ts';
 import { definePrimer } from '../kit/source/open/primer.ts';
 import { oneClient, timeoutMs } from './cast.ts';

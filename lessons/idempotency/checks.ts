@@ -1,7 +1,7 @@
-import { harmAt } from '../../core/check/harm.ts';
+import { harmAt } from '../../core/analysis/check/harm.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { shipmentsIn } from '../../core/facts/charges.ts';
-import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
+import { shipmentsIn } from '../../core/analysis/facts/charges.ts';
+import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { counted } from '../../core/text/count.ts';
 import { times, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';

@@ -1,8 +1,8 @@
-import { actsOf, type CodePlace, hasLeft } from '../../core/facts/programs.ts';
-import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
+import { actsOf, type CodePlace, hasLeft } from '../../core/analysis/facts/programs.ts';
+import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { idempotencyStoreMachine } from '../../core/machines/idempotency/store.ts';
-import type { GoalFailure } from '../../core/search/opponent.ts';
-import { freezesOf, killsOf, messageStrikesOf, type Strike } from '../../core/search/strikes.ts';
+import type { GoalFailure } from '../../core/analysis/search/opponent.ts';
+import { freezesOf, killsOf, messageStrikesOf, type Strike } from '../../core/analysis/search/strikes.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type ExerciseScene, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, repeatedCharge, unfinished, worstOf } from '../kit/exercise/failures.ts';

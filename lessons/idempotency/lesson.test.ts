@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { boxesOfKind } from '../../core/frame/stage/scene.ts';
+import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
 import { replay } from '../../core/kernel/replay.ts';
-import { parseDecision } from '../../core/scenario/decision.ts';
+import { parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { choicesOf, draw, play, scenarioOf } from '../kit/run.ts';

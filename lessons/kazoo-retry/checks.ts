@@ -1,7 +1,7 @@
-import { harmAt } from '../../core/check/harm.ts';
-import { callsOf, isAnswered } from '../../core/facts/calls.ts';
-import { stepsInto } from '../../core/facts/steps.ts';
-import { type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
+import { harmAt } from '../../core/analysis/check/harm.ts';
+import { callsOf, isAnswered } from '../../core/analysis/facts/calls.ts';
+import { stepsInto } from '../../core/analysis/facts/steps.ts';
+import { type Check, type Finding, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';

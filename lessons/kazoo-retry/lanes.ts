@@ -1,14 +1,14 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Span } from '../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/frame/figure/run.ts';
-import { requestsIn, isAnswered } from '../../core/facts/calls.ts';
-import { faultIntervals } from '../../core/facts/faults.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
-import { during, ground } from '../../core/frame/figure/spans.ts';
+import type { Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import { requestsIn, isAnswered } from '../../core/analysis/facts/calls.ts';
+import { faultIntervals } from '../../core/analysis/facts/faults.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
+import { during, ground } from '../../core/pictures/frame/figure/spans.ts';
 import { formatDuration } from '../../core/text/duration.ts';
-import { askerLane } from '../../core/lanes/calls.ts';
-import { connection } from '../../core/lanes/session.ts';
-import { markOf } from '../../core/lanes/states.ts';
+import { askerLane } from '../../core/pictures/lanes/calls.ts';
+import { connection } from '../../core/pictures/lanes/session.ts';
+import { markOf } from '../../core/pictures/lanes/states.ts';
 
 /** The outermost machine of Ana's shop: it makes the call, and answers Bo. */
 export const shop = 'ana/fallback';

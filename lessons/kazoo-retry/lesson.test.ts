@@ -2,16 +2,16 @@ import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
-import { boxesOfKind } from '../../core/frame/stage/scene.ts';
-import type { PartOf } from '../../core/frame/stage/stage.ts';
-import { timerRows } from '../../core/frame/stage/parts/stopwatch-rows.ts';
-import { instantAt } from '../../core/frame/stage/track.ts';
+import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
+import type { PartOf } from '../../core/pictures/frame/stage/stage.ts';
+import { timerRows } from '../../core/pictures/frame/stage/parts/stopwatch-rows.ts';
+import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import { callsInTime } from './checks.ts';
 import lesson from './lesson.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { claimed } from '../../core/check/fixtures/played.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
+import { claimed } from '../../core/analysis/check/fixtures/played.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
 
 const tookMs = (variant: string, knobs = {}) =>
   callsInTime('ana/fallback')(runOf(lesson, variant, lesson.seed, knobs)).measured!;

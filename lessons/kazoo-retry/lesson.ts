@@ -1,12 +1,12 @@
-import { reached } from '../../core/check/verdict.ts';
-import { isSuccess } from '../../core/facts/calls.ts';
+import { reached } from '../../core/analysis/check/verdict.ts';
+import { isSuccess } from '../../core/analysis/facts/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { fallbackLayer } from '../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
-import { cutOff } from '../../core/scenario/faults.ts';
-import { asker } from '../../core/cast/calls.ts';
+import { cutOff } from '../../core/simulator/scenario/faults.ts';
+import { asker } from '../../core/simulator/cast/calls.ts';
 import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
-import { network } from '../../core/lanes/session.ts';
+import { network } from '../../core/pictures/lanes/session.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
 import { callOutcomes } from '../kit/outcome/calls.ts';

@@ -1,6 +1,6 @@
 /** The case of kazoo issue #62: workers that poll keep ZooKeeper's queue full, and back off only after an error. */
 
-import { actorsFor, named } from '../../core/cast/groups.ts';
+import { actorsFor, named } from '../../core/simulator/cast/groups.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { stack } from '../../core/machines/stack/stack.ts';
 import { pollerMachine } from '../../core/machines/workload/poller.ts';

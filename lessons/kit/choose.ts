@@ -5,8 +5,8 @@ import {
   matchHeals,
   parseDecision,
   type Decision,
-} from '../../core/scenario/decision.ts';
-import { partiesOf } from '../../core/scenario/faults.ts';
+} from '../../core/simulator/scenario/decision.ts';
+import { partiesOf } from '../../core/simulator/scenario/faults.ts';
 import { suggestOrList } from '../../core/text/did-you-mean.ts';
 import type { Knobs, TraceHeader } from '../../core/trace/record.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
@@ -24,7 +24,7 @@ export interface RunRequest {
   variant?: string | undefined;
   seed?: string | undefined;
   knobs?: readonly (readonly [id: string, value: string])[];
-  /** As `core/scenario/decision.ts` writes them. */
+  /** As `core/simulator/scenario/decision.ts` writes them. */
   decisions?: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseDecision } from '../../core/scenario/decision.ts';
-import { isServer } from '../../core/scenario/faults.ts';
+import { parseDecision } from '../../core/simulator/scenario/decision.ts';
+import { isServer } from '../../core/simulator/scenario/faults.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import registration from '../registration/lesson.ts';
 import session from '../session/lesson.ts';

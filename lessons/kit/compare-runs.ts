@@ -1,8 +1,8 @@
 /** Compares a lesson's run on a real ZooKeeper with its simulation, by what the clients saw: such a run has no observer. */
-import { compareRuns, type Comparison, type KeyEvent } from '../../core/check/comparison.ts';
-import { grantsOf, termsIn } from '../../core/facts/holdings.ts';
-import { isComplete, stepsWith } from '../../core/facts/steps.ts';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import { compareRuns, type Comparison, type KeyEvent } from '../../core/analysis/check/comparison.ts';
+import { grantsOf, termsIn } from '../../core/analysis/facts/holdings.ts';
+import { isComplete, stepsWith } from '../../core/analysis/facts/steps.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 import { capitalize } from '../../core/text/sentence.ts';
 import type { Trace, TraceHeader } from '../../core/trace/record.ts';
 import type { Model, Variant } from './model.ts';

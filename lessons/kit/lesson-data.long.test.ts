@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { faultTargets, type Model } from './model.ts';
 import { lessons } from '../index.ts';

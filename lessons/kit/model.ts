@@ -1,6 +1,6 @@
-import type { Check } from '../../core/check/verdict.ts';
-import type { FigureSpec } from '../../core/frame/figure/figure-of.ts';
-import type { Cue, Scenario } from '../../core/scenario/scenario.ts';
+import type { Check } from '../../core/analysis/check/verdict.ts';
+import type { FigureSpec } from '../../core/pictures/frame/figure/figure-of.ts';
+import type { Cue, Scenario } from '../../core/simulator/scenario/scenario.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Knobs, Vantage } from '../../core/trace/record.ts';
 import type { Knob } from './knobs.ts';

@@ -1,5 +1,5 @@
 /** A lesson's question, and its variants' titles and summaries, are written for the default settings. These words fit any run. */
-import { formatDecision } from '../../core/scenario/decision.ts';
+import { formatDecision } from '../../core/simulator/scenario/decision.ts';
 import { defaultKnobs } from './knobs.ts';
 import type { Model, Variant } from './model.ts';
 import type { Choices } from './run.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDecision } from '../../core/scenario/decision.ts';
+import { parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { everyVariant } from './fixtures/small-runs.ts';
 import { calmRun, subjectOf } from './search-subject.ts';
 import twoHolders from '../two-holders/lesson.ts';

@@ -1,6 +1,6 @@
-import { applyDecisions } from '../../core/scenario/decision.ts';
-import type { RunWithDecisions } from '../../core/search/attempts.ts';
-import { simulate } from '../../core/sim/simulate.ts';
+import { applyDecisions } from '../../core/simulator/scenario/decision.ts';
+import type { RunWithDecisions } from '../../core/analysis/search/attempts.ts';
+import { simulate } from '../../core/simulator/sim/simulate.ts';
 import { choose, type RunRequest } from './choose.ts';
 import type { Lesson } from './lesson.ts';
 import { type Choices, headerOf, scenarioOf } from './run.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { crampedTexts, stageSizes } from '../../core/frame/fixtures/picture-problems.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
-import { planStage } from '../../core/frame/stage/plan.ts';
-import { momentOf, positionAt, type StagePosition } from '../../core/frame/stage/playback.ts';
-import type { Stage } from '../../core/frame/stage/stage.ts';
-import { instantAt } from '../../core/frame/stage/track.ts';
+import { crampedTexts, stageSizes } from '../../core/pictures/frame/fixtures/picture-problems.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
+import { planStage } from '../../core/pictures/frame/stage/plan.ts';
+import { momentOf, positionAt, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
+import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { lessons } from '../index.ts';
 import { variantOf } from './model.ts';
 import { choicesOf, play } from './run.ts';

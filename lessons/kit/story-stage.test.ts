@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { pacingOf } from '../../core/frame/stage/pacing.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
-import { planStage } from '../../core/frame/stage/plan.ts';
-import { momentOf } from '../../core/frame/stage/playback.ts';
+import { pacingOf } from '../../core/pictures/frame/stage/pacing.ts';
+import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
+import { planStage } from '../../core/pictures/frame/stage/plan.ts';
+import { momentOf } from '../../core/pictures/frame/stage/playback.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import circuitBreaker from '../circuit-breaker/lesson.ts';
 import twoHolders from '../two-holders/lesson.ts';

@@ -1,10 +1,10 @@
 import { counted } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { callsOf } from '../../core/facts/calls.ts';
-import { isComplete, stepsOf, type Step } from '../../core/facts/steps.ts';
-import { restarted } from '../../core/facts/faults.ts';
+import { callsOf } from '../../core/analysis/facts/calls.ts';
+import { isComplete, stepsOf, type Step } from '../../core/analysis/facts/steps.ts';
+import { restarted } from '../../core/analysis/facts/faults.ts';
 import { textOf } from '../../core/trace/fields.ts';
-import { type Check, didNotHappen, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
+import { type Check, didNotHappen, holdsSoFar, noneOf } from '../../core/analysis/check/verdict.ts';
 
 interface Call {
   seq: number;

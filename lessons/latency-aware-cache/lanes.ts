@@ -1,9 +1,9 @@
-import type { Mark } from '../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/frame/figure/run.ts';
-import { requestsIn, isAnswered } from '../../core/facts/calls.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
-import { isIn } from '../../core/frame/figure/spans.ts';
-import { service } from '../../core/lanes/calls.ts';
+import type { Mark } from '../../core/pictures/frame/figure/figure.ts';
+import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import { requestsIn, isAnswered } from '../../core/analysis/facts/calls.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
+import { isIn } from '../../core/pictures/frame/figure/spans.ts';
+import { service } from '../../core/pictures/lanes/calls.ts';
 
 /** A tick for each call that gets an error. A run without any has no such lane. */
 export const refusals: LaneOf = (run) => {

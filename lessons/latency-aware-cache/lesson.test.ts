@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { callsOf } from '../../core/facts/calls.ts';
+import { callsOf } from '../../core/analysis/facts/calls.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { stageFor } from '../kit/stage.ts';
-import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
-import { latencyWindow } from '../../core/frame/stage/parts/cache-data.ts';
-import { boxesOfKind } from '../../core/frame/stage/scene.ts';
-import type { PartOf } from '../../core/frame/stage/stage.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
+import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
+import { latencyWindow } from '../../core/pictures/frame/stage/parts/cache-data.ts';
+import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
+import type { PartOf } from '../../core/pictures/frame/stage/stage.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
 import lesson from './lesson.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
-import { claimed } from '../../core/check/fixtures/played.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
+import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import { answeredWithin, askedAgain, noneTurnedAway, queueAtMost } from './checks.ts';
 

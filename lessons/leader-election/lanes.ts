@@ -1,16 +1,16 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Band, Mark, Span } from '../../core/frame/figure/figure.ts';
-import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
-import { noticeableMs } from '../../core/facts/overlaps.ts';
-import { expiriesOf, sessionRecordsOf } from '../../core/facts/sessions.ts';
-import { effectsIn, stepsOf, sentMs, type Step } from '../../core/facts/steps.ts';
-import { writesOf } from '../../core/facts/writes.ts';
+import type { Band, Mark, Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { BandOf, LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import { noticeableMs } from '../../core/analysis/facts/overlaps.ts';
+import { expiriesOf, sessionRecordsOf } from '../../core/analysis/facts/sessions.ts';
+import { effectsIn, stepsOf, sentMs, type Step } from '../../core/analysis/facts/steps.ts';
+import { writesOf } from '../../core/analysis/facts/writes.ts';
 import { nameOf } from '../../core/text/names.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { bothHold } from '../../core/lanes/bands.ts';
-import { beliefs, leading } from '../../core/lanes/beliefs.ts';
-import { obeys } from '../../core/lanes/stored.ts';
-import { stopAt } from '../../core/lanes/states.ts';
+import { bothHold } from '../../core/pictures/lanes/bands.ts';
+import { beliefs, leading } from '../../core/pictures/lanes/beliefs.ts';
+import { obeys } from '../../core/pictures/lanes/stored.ts';
+import { stopAt } from '../../core/pictures/lanes/states.ts';
 
 const between: [string, string] = ['ana', 'bo'];
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { claimed } from '../../core/check/fixtures/played.ts';
+import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { hasHappened } from '../../core/frame/stage/track.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { hasHappened } from '../../core/pictures/frame/stage/track.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import lesson from './lesson.ts';
 

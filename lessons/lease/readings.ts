@@ -1,8 +1,8 @@
 /** What the story quotes from a run. */
-import { leasesOf } from '../../core/facts/holdings.ts';
-import { beliefsOf } from '../../core/facts/overlaps.ts';
-import { type Step, stepsOf, stepsWith } from '../../core/facts/steps.ts';
-import { writesOf } from '../../core/facts/writes.ts';
+import { leasesOf } from '../../core/analysis/facts/holdings.ts';
+import { beliefsOf } from '../../core/analysis/facts/overlaps.ts';
+import { type Step, stepsOf, stepsWith } from '../../core/analysis/facts/steps.ts';
+import { writesOf } from '../../core/analysis/facts/writes.ts';
 import type { Trace } from '../../core/trace/record.ts';
 
 const expiryMs = (trace: Trace): number => leasesOf(trace)[0]?.toMs ?? Infinity;

@@ -1,9 +1,9 @@
-import { harmAt } from '../../core/check/harm.ts';
-import { wokenAtOnce } from '../../core/check/herd.ts';
-import { openPlaces } from '../../core/facts/lock-queue.ts';
-import { writesOf } from '../../core/facts/writes.ts';
-import { isComplete, type Step, stepsInto, stepsOf, effectsIn } from '../../core/facts/steps.ts';
-import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
+import { harmAt } from '../../core/analysis/check/harm.ts';
+import { wokenAtOnce } from '../../core/analysis/check/herd.ts';
+import { openPlaces } from '../../core/analysis/facts/lock-queue.ts';
+import { writesOf } from '../../core/analysis/facts/writes.ts';
+import { isComplete, type Step, stepsInto, stepsOf, effectsIn } from '../../core/analysis/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, no, topic, who } from '../kit/outcome/note.ts';

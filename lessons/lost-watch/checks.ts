@@ -1,7 +1,7 @@
-import { harmAt, neverHappens } from '../../core/check/harm.ts';
-import { isComplete, stepsOf, type Step } from '../../core/facts/steps.ts';
-import { deathOf } from '../../core/facts/faults.ts';
-import { didNotHappen, type Check } from '../../core/check/verdict.ts';
+import { harmAt, neverHappens } from '../../core/analysis/check/harm.ts';
+import { isComplete, stepsOf, type Step } from '../../core/analysis/facts/steps.ts';
+import { deathOf } from '../../core/analysis/facts/faults.ts';
+import { didNotHappen, type Check } from '../../core/analysis/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, topic, recordOf } from '../kit/outcome/note.ts';

@@ -1,9 +1,9 @@
-import { actsOf, hasLeft } from '../../core/facts/programs.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
-import { harms } from '../../core/lanes/bands.ts';
-import { cutOff } from '../../core/scenario/faults.ts';
-import type { Attack } from '../../core/search/opponent.ts';
-import { cueStrike, durationOf, freezesOf, messageStrikesOf, strikeWith } from '../../core/search/strikes.ts';
+import { actsOf, hasLeft } from '../../core/analysis/facts/programs.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
+import { harms } from '../../core/pictures/lanes/bands.ts';
+import { cutOff } from '../../core/simulator/scenario/faults.ts';
+import type { Attack } from '../../core/analysis/search/opponent.ts';
+import { cueStrike, durationOf, freezesOf, messageStrikesOf, strikeWith } from '../../core/analysis/search/strikes.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import type { Exercise, SceneRun } from '../kit/exercise/exercise.ts';

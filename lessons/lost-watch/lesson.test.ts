@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stepsInto } from '../../core/facts/steps.ts';
+import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { gradeOf } from '../kit/story/fifty-runs.ts';
 import { catchesUp } from './checks.ts';

@@ -1,13 +1,13 @@
-import { reached } from '../../core/check/verdict.ts';
+import { reached } from '../../core/analysis/check/verdict.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { followerMachine, type FollowerInput } from '../../core/machines/znode/follower.ts';
 import { writerMachine } from '../../core/machines/znode/writer.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { cutOff } from '../../core/scenario/faults.ts';
-import type { Cue } from '../../core/scenario/scenario.ts';
-import { sessionActor } from '../../core/cast/session.ts';
+import { cutOff } from '../../core/simulator/scenario/faults.ts';
+import type { Cue } from '../../core/simulator/scenario/scenario.ts';
+import { sessionActor } from '../../core/simulator/cast/session.ts';
 import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
-import { outage } from '../../core/lanes/bands.ts';
+import { outage } from '../../core/pictures/lanes/bands.ts';
 import { lesson } from '../kit/lesson.ts';
 import { last, emits, type Event, type Match } from '../kit/story/events.ts';
 import { expiredSessions } from '../kit/outcome/sessions.ts';

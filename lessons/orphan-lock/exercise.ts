@@ -1,7 +1,7 @@
-import { actsOf, hasLeft, jobsOf, placeAt } from '../../core/facts/programs.ts';
-import { znodesOf } from '../../core/facts/znodes.ts';
-import type { Attack, GoalFailure } from '../../core/search/opponent.ts';
-import { killsOf, messageStrikesOf, type Strike } from '../../core/search/strikes.ts';
+import { actsOf, hasLeft, jobsOf, placeAt } from '../../core/analysis/facts/programs.ts';
+import { znodesOf } from '../../core/analysis/facts/znodes.ts';
+import type { Attack, GoalFailure } from '../../core/analysis/search/opponent.ts';
+import { killsOf, messageStrikesOf, type Strike } from '../../core/analysis/search/strikes.ts';
 import { nameOf } from '../../core/text/names.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type SceneRun } from '../kit/exercise/exercise.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getsTheLock } from '../../core/check/handed-on.ts';
+import { getsTheLock } from '../../core/analysis/check/handed-on.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';

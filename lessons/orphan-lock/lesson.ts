@@ -1,13 +1,13 @@
-import { handedOn, passedOn } from '../../core/check/handed-on.ts';
-import { reached } from '../../core/check/verdict.ts';
+import { handedOn, passedOn } from '../../core/analysis/check/handed-on.ts';
+import { reached } from '../../core/analysis/check/verdict.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import type { Fault } from '../../core/scenario/faults.ts';
+import type { Fault } from '../../core/simulator/scenario/faults.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { kazooLockHolder, lockHolder, resource, stayingConnected } from '../../core/cast/zookeeper.ts';
+import { kazooLockHolder, lockHolder, resource, stayingConnected } from '../../core/simulator/cast/zookeeper.ts';
 import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, last, type Match } from '../kit/story/events.ts';
-import { beliefs } from '../../core/lanes/beliefs.ts';
+import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
 import { stuckInLine, handover } from '../kit/outcome/locks.ts';
 import { bosWait, bosZnode, place, stuck, waiter, withRestart } from './lanes.ts';
 

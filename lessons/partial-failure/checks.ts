@@ -1,6 +1,6 @@
-import { harmAt } from '../../core/check/harm.ts';
-import { isComplete, stepsOf, stepsInto } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
+import { harmAt } from '../../core/analysis/check/harm.ts';
+import { isComplete, stepsOf, stepsInto } from '../../core/analysis/facts/steps.ts';
+import { didNotHappen, type Check, type Finding } from '../../core/analysis/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { claimed, played } from '../../core/check/fixtures/played.ts';
+import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw } from '../kit/run.ts';
 import { booksAddUp } from './checks.ts';
 import { stageFor } from '../kit/stage.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
 import lesson from './lesson.ts';
 
 /** The labels in a lane, each with its tone. */

@@ -1,8 +1,8 @@
-import { stepsOn } from '../../core/facts/steps.ts';
+import { stepsOn } from '../../core/analysis/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { orderMachine, type OrderInput } from '../../core/machines/stock/order.ts';
 import { stockMachine, type StockInput } from '../../core/machines/stock/stock.ts';
-import type { Fault } from '../../core/scenario/faults.ts';
+import type { Fault } from '../../core/simulator/scenario/faults.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, type Event, hears, last, withKnobs } from '../kit/story/events.ts';

@@ -1,7 +1,7 @@
-import { harmAt } from '../../core/check/harm.ts';
-import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
-import { errorIn } from '../../core/facts/calls.ts';
-import { type Step, stepsOf, stepsWith } from '../../core/facts/steps.ts';
+import { harmAt } from '../../core/analysis/check/harm.ts';
+import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
+import { errorIn } from '../../core/analysis/facts/calls.ts';
+import { type Step, stepsOf, stepsWith } from '../../core/analysis/facts/steps.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, recordOf, topic } from '../kit/outcome/note.ts';

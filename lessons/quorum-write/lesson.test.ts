@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { stageSizes } from '../../core/frame/fixtures/picture-problems.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
-import { planStage } from '../../core/frame/stage/plan.ts';
+import { stageSizes } from '../../core/pictures/frame/fixtures/picture-problems.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
+import { planStage } from '../../core/pictures/frame/stage/plan.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { stageFor } from '../kit/stage.ts';

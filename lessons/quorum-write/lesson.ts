@@ -1,4 +1,4 @@
-import { reached } from '../../core/check/verdict.ts';
+import { reached } from '../../core/analysis/check/verdict.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { QuorumForm } from '../../core/machines/quorum/quorum-of.ts';
 import { quorumReaderMachine } from '../../core/machines/quorum/reader.ts';

@@ -1,9 +1,9 @@
 /** Ana's write to three servers, which both editions share. */
 
-import { asker } from '../../core/cast/calls.ts';
+import { asker } from '../../core/simulator/cast/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { quorumOf, type QuorumForm } from '../../core/machines/quorum/quorum-of.ts';
-import type { Fault } from '../../core/scenario/faults.ts';
+import type { Fault } from '../../core/simulator/scenario/faults.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { servers } from '../kit/quorum/checks.ts';
 

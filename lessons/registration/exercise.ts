@@ -1,11 +1,11 @@
-import { lookup } from '../../core/cast/registries.ts';
-import { foundInTheEnd } from '../../core/check/found-in-the-end.ts';
-import { faultRecordsOf } from '../../core/facts/faults.ts';
-import { actsOf, hasLeft, placeAt } from '../../core/facts/programs.ts';
-import { znodesOf } from '../../core/facts/znodes.ts';
-import { harms } from '../../core/lanes/bands.ts';
-import { cutOff } from '../../core/scenario/faults.ts';
-import type { GoalFailure } from '../../core/search/opponent.ts';
+import { lookup } from '../../core/simulator/cast/registries.ts';
+import { foundInTheEnd } from '../../core/analysis/check/found-in-the-end.ts';
+import { faultRecordsOf } from '../../core/analysis/facts/faults.ts';
+import { actsOf, hasLeft, placeAt } from '../../core/analysis/facts/programs.ts';
+import { znodesOf } from '../../core/analysis/facts/znodes.ts';
+import { harms } from '../../core/pictures/lanes/bands.ts';
+import { cutOff } from '../../core/simulator/scenario/faults.ts';
+import type { GoalFailure } from '../../core/analysis/search/opponent.ts';
 import {
   durationOf,
   freezesOf,
@@ -13,7 +13,7 @@ import {
   messageStrikesOf,
   namedMessages,
   strikeWith,
-} from '../../core/search/strikes.ts';
+} from '../../core/analysis/search/strikes.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { singly, type Exercise, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, polling, unfinished } from '../kit/exercise/failures.ts';

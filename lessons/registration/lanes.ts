@@ -1,11 +1,11 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Band } from '../../core/frame/figure/figure.ts';
-import type { BandOf } from '../../core/frame/figure/run.ts';
-import { faultIntervals } from '../../core/facts/faults.ts';
-import { listingsOf } from '../../core/facts/holdings.ts';
-import { noticeableMs } from '../../core/facts/overlaps.ts';
-import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
-import { registration } from '../../core/lanes/session.ts';
+import type { Band } from '../../core/pictures/frame/figure/figure.ts';
+import type { BandOf } from '../../core/pictures/frame/figure/run.ts';
+import { faultIntervals } from '../../core/analysis/facts/faults.ts';
+import { listingsOf } from '../../core/analysis/facts/holdings.ts';
+import { noticeableMs } from '../../core/analysis/facts/overlaps.ts';
+import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
+import { registration } from '../../core/pictures/lanes/session.ts';
 
 /** What Ana believes, and when she gets a new session. A false belief has no label: the band needs the room. */
 export const ana = amendLane(registration('ana'), ({ spans }, run) => {

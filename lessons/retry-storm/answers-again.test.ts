@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { answersAgain } from './checks.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
-import { claimed } from '../../core/check/fixtures/played.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
+import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import lesson from './lesson.ts';
 

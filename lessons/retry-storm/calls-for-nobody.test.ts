@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { callsForOne, noneForNobody } from './checks.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
-import { claimed } from '../../core/check/fixtures/played.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
+import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 
 const call: Line = ['server', 'call', 'saturated'];
 const leaves: Line = ['ana', 'after.patience', 'gone'];

@@ -1,8 +1,8 @@
-import { harmAt, missedDeadline } from '../../core/check/harm.ts';
-import { outagesOf, deathOf } from '../../core/facts/faults.ts';
-import { requestsIn, isAnswered, callsTo } from '../../core/facts/calls.ts';
-import { isComplete, stepsInto, stepsOf, endMsOf, type Step } from '../../core/facts/steps.ts';
-import { type Check, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
+import { harmAt, missedDeadline } from '../../core/analysis/check/harm.ts';
+import { outagesOf, deathOf } from '../../core/analysis/facts/faults.ts';
+import { requestsIn, isAnswered, callsTo } from '../../core/analysis/facts/calls.ts';
+import { isComplete, stepsInto, stepsOf, endMsOf, type Step } from '../../core/analysis/facts/steps.ts';
+import { type Check, holdsSoFar, noneOf } from '../../core/analysis/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';

@@ -1,10 +1,10 @@
 import { bisect } from '../../core/collections/bisect.ts';
 import { numberOf } from '../../core/trace/fields.ts';
-import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
-import { callsTo } from '../../core/facts/calls.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
-import { ground, inTurn } from '../../core/frame/figure/spans.ts';
-import { loadSeconds } from '../../core/drawings/cascade/data.ts';
+import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import { callsTo } from '../../core/analysis/facts/calls.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
+import { ground, inTurn } from '../../core/pictures/frame/figure/spans.ts';
+import { loadSeconds } from '../../core/pictures/drawings/cascade/data.ts';
 
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;
 const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as const;

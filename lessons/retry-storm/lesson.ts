@@ -1,9 +1,9 @@
-import { reached } from '../../core/check/verdict.ts';
+import { reached } from '../../core/analysis/check/verdict.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { askerLane, calls, tries } from '../../core/lanes/calls.ts';
+import { askerLane, calls, tries } from '../../core/pictures/lanes/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
-import { behindRetries, type Retries } from '../../core/cast/retries.ts';
+import { behindRetries, type Retries } from '../../core/simulator/cast/retries.ts';
 import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';

@@ -1,7 +1,7 @@
 /** What the story quotes. Every remedy is measured at the same instant: once it has had its time to recover. */
 
-import { callsTo, isAnswered, requestsIn } from '../../core/facts/calls.ts';
-import { oncePerTrace, stepsOf } from '../../core/facts/steps.ts';
+import { callsTo, isAnswered, requestsIn } from '../../core/analysis/facts/calls.ts';
+import { oncePerTrace, stepsOf } from '../../core/analysis/facts/steps.ts';
 import type { Lesson } from '../kit/lesson.ts';
 import { recoveryMs, wellAgain } from './checks.ts';
 

@@ -1,7 +1,7 @@
-import { harmAt, neverHappens } from '../../core/check/harm.ts';
-import { isComplete, stepsWith } from '../../core/facts/steps.ts';
-import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
-import { type Bill, billReader } from '../../core/facts/bills.ts';
+import { harmAt, neverHappens } from '../../core/analysis/check/harm.ts';
+import { isComplete, stepsWith } from '../../core/analysis/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
+import { type Bill, billReader } from '../../core/analysis/facts/bills.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { no, share, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';

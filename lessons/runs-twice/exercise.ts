@@ -1,7 +1,7 @@
-import { claimsOf } from '../../core/facts/claims.ts';
-import { actsOf } from '../../core/facts/programs.ts';
-import { chargedOrders, claimedLock, programLane } from '../../core/lanes/programs.ts';
-import { freezesOf, killsOf } from '../../core/search/strikes.ts';
+import { claimsOf } from '../../core/analysis/facts/claims.ts';
+import { actsOf } from '../../core/analysis/facts/programs.ts';
+import { chargedOrders, claimedLock, programLane } from '../../core/pictures/lanes/programs.ts';
+import { freezesOf, killsOf } from '../../core/analysis/search/strikes.ts';
 import { counted } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type ExerciseScene } from '../kit/exercise/exercise.ts';

@@ -2,16 +2,16 @@
  * Ana on kazoo, which has one wait for anything to send or to read. It pings when that wait runs out, and hangs up when it
  * runs out again without the answer. Every request starts it afresh.
  */
-import { lookup, registered } from '../../core/cast/registries.ts';
-import { sessionActor } from '../../core/cast/session.ts';
-import { harmAt } from '../../core/check/harm.ts';
-import { type Check, noneOf } from '../../core/check/verdict.ts';
-import { faultRecordsOf } from '../../core/facts/faults.ts';
-import { effectsIn, isInState, type Step, stepsInto, stepsOf } from '../../core/facts/steps.ts';
+import { lookup, registered } from '../../core/simulator/cast/registries.ts';
+import { sessionActor } from '../../core/simulator/cast/session.ts';
+import { harmAt } from '../../core/analysis/check/harm.ts';
+import { type Check, noneOf } from '../../core/analysis/check/verdict.ts';
+import { faultRecordsOf } from '../../core/analysis/facts/faults.ts';
+import { effectsIn, isInState, type Step, stepsInto, stepsOf } from '../../core/analysis/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { type ListerInput, listerMachine } from '../../core/machines/registry/lister.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
-import type { Fault } from '../../core/scenario/faults.ts';
+import type { Fault } from '../../core/simulator/scenario/faults.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { at, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';

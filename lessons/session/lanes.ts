@@ -1,14 +1,14 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Span } from '../../core/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
-import { faultIntervals } from '../../core/facts/faults.ts';
-import { sessionRecordsOf } from '../../core/facts/sessions.ts';
-import { effectsIn, stepsOf, type Interval } from '../../core/facts/steps.ts';
-import { during, inTurn, isIn } from '../../core/frame/figure/spans.ts';
-import { connection, session } from '../../core/lanes/session.ts';
-import { statesOf } from '../../core/lanes/states.ts';
-import { owned } from '../../core/lanes/lock.ts';
-import { listingsOf } from '../../core/facts/holdings.ts';
+import type { Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import { faultIntervals } from '../../core/analysis/facts/faults.ts';
+import { sessionRecordsOf } from '../../core/analysis/facts/sessions.ts';
+import { effectsIn, stepsOf, type Interval } from '../../core/analysis/facts/steps.ts';
+import { during, inTurn, isIn } from '../../core/pictures/frame/figure/spans.ts';
+import { connection, session } from '../../core/pictures/lanes/session.ts';
+import { statesOf } from '../../core/pictures/lanes/states.ts';
+import { owned } from '../../core/pictures/lanes/lock.ts';
+import { listingsOf } from '../../core/analysis/facts/holdings.ts';
 import { lossesWhileSending } from './kazoo.ts';
 
 const aNewOne = { look: 'ground', tone: 'holds', label: 'a new one', says: 'alive' } as const;

@@ -1,11 +1,11 @@
-import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
-import { reached, didNotHappen, type Finding } from '../../core/check/verdict.ts';
-import { entered, isComplete, stepsOf, effectsIn, endMsOf, stepsWith } from '../../core/facts/steps.ts';
-import { network } from '../../core/lanes/session.ts';
+import { foundInTheEnd, registeredInVain } from '../../core/analysis/check/found-in-the-end.ts';
+import { reached, didNotHappen, type Finding } from '../../core/analysis/check/verdict.ts';
+import { entered, isComplete, stepsOf, effectsIn, endMsOf, stepsWith } from '../../core/analysis/facts/steps.ts';
+import { network } from '../../core/pictures/lanes/session.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
-import { cutOff } from '../../core/scenario/faults.ts';
-import { lookup, registered } from '../../core/cast/registries.ts';
+import { cutOff } from '../../core/simulator/scenario/faults.ts';
+import { lookup, registered } from '../../core/simulator/cast/registries.ts';
 import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { enters, withKnobs } from '../kit/story/events.ts';
 import { lesson } from '../kit/lesson.ts';

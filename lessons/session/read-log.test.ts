@@ -5,8 +5,8 @@ import lesson, { loggedInTime, logsSilence } from './lesson.ts';
 import { readLog } from './read-log.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { header, sessions } from '../../core/machines/fixtures/sessions.ts';
-import type { Fault } from '../../core/scenario/faults.ts';
-import { simulate } from '../../core/sim/simulate.ts';
+import type { Fault } from '../../core/simulator/scenario/faults.ts';
+import { simulate } from '../../core/simulator/sim/simulate.ts';
 
 const java = (silentMs: number) =>
   `WARN ClientCnxn: Client session timed out, have not heard from server in ${silentMs}ms for session id 0x100000`;

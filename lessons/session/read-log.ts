@@ -1,4 +1,4 @@
-import { diagnoseLogs } from '../../core/incident/client-log/diagnose.ts';
+import { diagnoseLogs } from '../../core/incidents/client-log/diagnose.ts';
 import type { LogReading } from '../kit/model.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { harmAt, neverHappens } from '../../core/check/harm.ts';
-import { seesZnodes, requestedPath, znodeChanges } from '../../core/facts/znodes.ts';
-import { isComplete, oncePerTrace, stepsWith, stepsOf, type Step, effectsIn } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
+import { harmAt, neverHappens } from '../../core/analysis/check/harm.ts';
+import { seesZnodes, requestedPath, znodeChanges } from '../../core/analysis/facts/znodes.ts';
+import { isComplete, oncePerTrace, stepsWith, stepsOf, type Step, effectsIn } from '../../core/analysis/facts/steps.ts';
+import { didNotHappen, type Check, type Finding, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { at, no, topic, recordOf } from '../kit/outcome/note.ts';

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { meansFor, runOf } from '../kit/fixtures/means.ts';
 import { choose } from '../kit/choose.ts';
 import { draw, play } from '../kit/run.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
-import type { Figure } from '../../core/frame/figure/figure.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
+import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
 import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
-import { claimed, played } from '../../core/check/fixtures/played.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
+import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
 import { actsOnLatest, readsLatest, readsTold } from './checks.ts';
 
 const { simulate } = meansFor(lesson);

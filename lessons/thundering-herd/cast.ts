@@ -1,14 +1,14 @@
-import { actorsFor, named } from '../../core/cast/groups.ts';
+import { actorsFor, named } from '../../core/simulator/cast/groups.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { abandoning } from '../../core/machines/calls/call-timeout.ts';
 import { pollerMachine } from '../../core/machines/workload/poller.ts';
 import { timeoutLayer, zooKeeperCall } from '../../core/machines/stack/layers.ts';
 import { stack } from '../../core/machines/stack/stack.ts';
 import { type TaskSeekerInput, taskSeekerMachine } from '../../core/machines/tasks/task-seeker.ts';
-import type { Cue } from '../../core/scenario/scenario.ts';
-import { sessionActor } from '../../core/cast/session.ts';
-import { lockActor } from '../../core/cast/zookeeper.ts';
-import { poolFiller, createCue } from '../../core/cast/task-pool.ts';
+import type { Cue } from '../../core/simulator/scenario/scenario.ts';
+import { sessionActor } from '../../core/simulator/cast/session.ts';
+import { lockActor } from '../../core/simulator/cast/zookeeper.ts';
+import { poolFiller, createCue } from '../../core/simulator/cast/task-pool.ts';
 import { newTask, shop } from './checks.ts';
 
 export type Idling = Pick<TaskSeekerInput, 'whenIdle' | 'jitters' | 'skipsClaimed'>;

@@ -1,7 +1,7 @@
-import { type Harm, harmAt } from '../../core/check/harm.ts';
-import { callsOf, isSuccess } from '../../core/facts/calls.ts';
-import { type Step, stepsWith } from '../../core/facts/steps.ts';
-import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
+import { type Harm, harmAt } from '../../core/analysis/check/harm.ts';
+import { callsOf, isSuccess } from '../../core/analysis/facts/calls.ts';
+import { type Step, stepsWith } from '../../core/analysis/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';

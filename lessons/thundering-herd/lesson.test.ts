@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { callsOf } from '../../core/facts/calls.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { boxesOfKind } from '../../core/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import { callsOf } from '../../core/analysis/facts/calls.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
+import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
 import { storyStage } from '../kit/story-stage.ts';

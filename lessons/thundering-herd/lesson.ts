@@ -1,5 +1,5 @@
-import { entered, stepsWith } from '../../core/facts/steps.ts';
-import { reached } from '../../core/check/verdict.ts';
+import { entered, stepsWith } from '../../core/analysis/facts/steps.ts';
+import { reached } from '../../core/analysis/check/verdict.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, hears, last, withKnobs } from '../kit/story/events.ts';

@@ -1,8 +1,8 @@
-import { harmAt } from '../../core/check/harm.ts';
-import { callsTo } from '../../core/facts/calls.ts';
-import { isComplete, stepsInto, stepsOf, type Step } from '../../core/facts/steps.ts';
-import { restarted } from '../../core/facts/faults.ts';
-import { didNotHappen, type Check, type Finding, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
+import { harmAt } from '../../core/analysis/check/harm.ts';
+import { callsTo } from '../../core/analysis/facts/calls.ts';
+import { isComplete, stepsInto, stepsOf, type Step } from '../../core/analysis/facts/steps.ts';
+import { restarted } from '../../core/analysis/facts/faults.ts';
+import { didNotHappen, type Check, type Finding, holdsSoFar, noneOf } from '../../core/analysis/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, share, topic, who } from '../kit/outcome/note.ts';

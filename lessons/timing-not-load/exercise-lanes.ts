@@ -1,10 +1,10 @@
-import { deathOf } from '../../core/facts/faults.ts';
-import { actsOf } from '../../core/facts/programs.ts';
-import { inRows } from '../../core/facts/rows.ts';
-import { endMsOf, stepsOf } from '../../core/facts/steps.ts';
-import type { Span } from '../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/frame/figure/run.ts';
-import { crossAt } from '../../core/lanes/states.ts';
+import { deathOf } from '../../core/analysis/facts/faults.ts';
+import { actsOf } from '../../core/analysis/facts/programs.ts';
+import { inRows } from '../../core/analysis/facts/rows.ts';
+import { endMsOf, stepsOf } from '../../core/analysis/facts/steps.ts';
+import type { Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import { crossAt } from '../../core/pictures/lanes/states.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { refusalShare } from './lanes.ts';
 import { servedCalls } from './readings.ts';

@@ -1,7 +1,7 @@
-import { model } from '../../core/cast/zookeeper.ts';
-import { actsOf, hasLeft } from '../../core/facts/programs.ts';
-import { effectsIn, endMsOf, stepsOf } from '../../core/facts/steps.ts';
-import { killsOf, strikeWith } from '../../core/search/strikes.ts';
+import { model } from '../../core/simulator/cast/zookeeper.ts';
+import { actsOf, hasLeft } from '../../core/analysis/facts/programs.ts';
+import { effectsIn, endMsOf, stepsOf } from '../../core/analysis/facts/steps.ts';
+import { killsOf, strikeWith } from '../../core/analysis/search/strikes.ts';
 import { counted } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { textOf } from '../../core/trace/fields.ts';

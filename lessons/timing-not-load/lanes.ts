@@ -1,10 +1,10 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Span } from '../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/frame/figure/run.ts';
-import { callsTo } from '../../core/facts/calls.ts';
-import { callers } from '../../core/lanes/callers.ts';
-import { named } from '../../core/cast/groups.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
+import type { Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import { callsTo } from '../../core/analysis/facts/calls.ts';
+import { callers } from '../../core/pictures/lanes/callers.ts';
+import { named } from '../../core/simulator/cast/groups.ts';
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
 import { counted } from '../../core/text/count.ts';
 import { periodsMs, teamOf } from './teams.ts';
 

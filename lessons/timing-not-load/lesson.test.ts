@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { expiriesOf } from '../../core/facts/sessions.ts';
-import { stepsInto } from '../../core/facts/steps.ts';
+import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
+import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { choose } from '../kit/choose.ts';
 import { draw, play, verdicts } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
 import { allServedIn, someTurnedAway, throttledCalls } from './checks.ts';
 
 function run(variant: string, set: Record<string, number> = {}, seed = lesson.seed): Trace {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { claimed } from '../../core/check/fixtures/played.ts';
-import { type Line, story } from '../../core/check/fixtures/story.ts';
-import { reached } from '../../core/check/verdict.ts';
+import { claimed } from '../../core/analysis/check/fixtures/played.ts';
+import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
+import { reached } from '../../core/analysis/check/verdict.ts';
 import { callsInRounds, neverThrottled, servesAtMost } from './checks.ts';
 
 const served: Line = ['model', 'call', 'accepting', { type: 'work', id: 'c', forMs: 1 }];

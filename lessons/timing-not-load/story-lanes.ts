@@ -1,7 +1,7 @@
-import { inRows } from '../../core/facts/rows.ts';
-import { expiriesOf } from '../../core/facts/sessions.ts';
-import type { Span } from '../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/frame/figure/run.ts';
+import { inRows } from '../../core/analysis/facts/rows.ts';
+import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
+import type { Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
 import { counted } from '../../core/text/count.ts';
 import { throttledCalls } from './checks.ts';
 import { deathMs, isSlowed, servedCalls } from './readings.ts';

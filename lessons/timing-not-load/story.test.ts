@@ -1,10 +1,10 @@
 /** Over what a reader can press and drag, the story's words agree with the run, its judge and its picture. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { painterOf } from '../../core/drawings/painters.ts';
-import { stepsInto, stepsOf } from '../../core/facts/steps.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
-import { instantAt } from '../../core/frame/stage/track.ts';
+import { painterOf } from '../../core/pictures/drawings/painters.ts';
+import { stepsInto, stepsOf } from '../../core/analysis/facts/steps.ts';
+import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { simulatorOf } from '../kit/source/finished/picked-run.ts';
 import { takeOf, takeWords } from '../kit/source/finished/take.ts';

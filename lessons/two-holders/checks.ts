@@ -1,8 +1,8 @@
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { endOf, wasEvicted, placesOf } from '../../core/facts/lock-queue.ts';
-import { stepsInto } from '../../core/facts/steps.ts';
-import { faultEndMs, faultRecordsOf, faultOf } from '../../core/facts/faults.ts';
-import { type Check, didNotHappen } from '../../core/check/verdict.ts';
+import { endOf, wasEvicted, placesOf } from '../../core/analysis/facts/lock-queue.ts';
+import { stepsInto } from '../../core/analysis/facts/steps.ts';
+import { faultEndMs, faultRecordsOf, faultOf } from '../../core/analysis/facts/faults.ts';
+import { type Check, didNotHappen } from '../../core/analysis/check/verdict.ts';
 
 /**
  * Cut off, Ana learns that her session has expired only once she can reach the ensemble again, though by

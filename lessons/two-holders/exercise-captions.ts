@@ -1,9 +1,9 @@
-import { faultRecordsOf } from '../../core/facts/faults.ts';
-import { grantsOf } from '../../core/facts/holdings.ts';
-import { actsOf } from '../../core/facts/programs.ts';
-import { expiriesOf } from '../../core/facts/sessions.ts';
-import { writesOf } from '../../core/facts/writes.ts';
-import type { JudgedRun } from '../../core/search/opponent.ts';
+import { faultRecordsOf } from '../../core/analysis/facts/faults.ts';
+import { grantsOf } from '../../core/analysis/facts/holdings.ts';
+import { actsOf } from '../../core/analysis/facts/programs.ts';
+import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
+import { writesOf } from '../../core/analysis/facts/writes.ts';
+import type { JudgedRun } from '../../core/analysis/search/opponent.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';

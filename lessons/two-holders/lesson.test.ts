@@ -3,7 +3,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import { choose } from '../kit/choose.ts';
 import { play, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
-import { claimed } from '../../core/check/fixtures/played.ts';
+import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 
 function run(variant: string, set: Record<string, number>, seed = lesson.seed): Trace {
   const knobs = Object.entries(set).map(([id, value]) => [id, String(value)] as const);

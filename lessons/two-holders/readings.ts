@@ -1,7 +1,7 @@
 /** What the story's replies read from a run in which Ana freezes. */
-import { expiriesOf, sessionRecordsOf } from '../../core/facts/sessions.ts';
-import type { Step } from '../../core/facts/steps.ts';
-import { writesOf } from '../../core/facts/writes.ts';
+import { expiriesOf, sessionRecordsOf } from '../../core/analysis/facts/sessions.ts';
+import type { Step } from '../../core/analysis/facts/steps.ts';
+import { writesOf } from '../../core/analysis/facts/writes.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 
 export function firstWrite(trace: Trace, writer: string): Step | undefined {

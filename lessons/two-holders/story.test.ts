@@ -1,10 +1,10 @@
 /** Sweeps the reader's freezes, and checks the story's words against each run. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { expiriesOf } from '../../core/facts/sessions.ts';
-import { writesOf } from '../../core/facts/writes.ts';
-import { boxesOfKind } from '../../core/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
+import { writesOf } from '../../core/analysis/facts/writes.ts';
+import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
+import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';

@@ -1,13 +1,13 @@
 /** Ana and Bo do the same job under four locks at once. Each lock has its own server and its own report. */
 
-import { actorsFor } from '../../core/cast/groups.ts';
+import { actorsFor } from '../../core/simulator/cast/groups.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { resourceMachine } from '../../core/machines/lock/resource.ts';
 import { guardedStoreMachine } from '../../core/machines/lock-service/guarded-store.ts';
 import { presets, services, usualPreset, type Service } from '../../core/machines/lock-service/presets.ts';
 import { withTerm, type LockRules } from '../../core/machines/lock-service/rules.ts';
-import type { Cue } from '../../core/scenario/scenario.ts';
-import { lockService, outageOf, serviceHolder, type ServiceFault } from '../../core/cast/services.ts';
+import type { Cue } from '../../core/simulator/scenario/scenario.ts';
+import { lockService, outageOf, serviceHolder, type ServiceFault } from '../../core/simulator/cast/services.ts';
 import { choice, ms } from '../kit/knobs.ts';
 
 export interface ServiceLock {

@@ -1,6 +1,6 @@
-import { isComplete } from '../../core/facts/steps.ts';
-import { didNotHappen, type Check, holdsSoFar } from '../../core/check/verdict.ts';
-import { isLate } from '../../core/facts/writes.ts';
+import { isComplete } from '../../core/analysis/facts/steps.ts';
+import { didNotHappen, type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
+import { isLate } from '../../core/analysis/facts/writes.ts';
 import type { Service } from '../../core/machines/lock-service/presets.ts';
 import { lateWriteHarms } from '../kit/outcome/locks.ts';
 import { at, inWords, topic, who } from '../kit/outcome/note.ts';

@@ -1,4 +1,4 @@
-import { isLate, writesOf } from '../../core/facts/writes.ts';
+import { isLate, writesOf } from '../../core/analysis/facts/writes.ts';
 import { counted } from '../../core/text/count.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, emits } from '../kit/story/events.ts';

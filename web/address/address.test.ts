@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDecision } from '../../core/scenario/decision.ts';
+import { parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { lessons as all } from '../../lessons/index.ts';
 import { dataOf } from '../../lessons/kit/lesson-data.ts';
 import { asVariant, formatAddress, parseAddress, runKey, usualRun } from './address.ts';

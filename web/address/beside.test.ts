@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { formatDecision, parseDecision } from '../../core/scenario/decision.ts';
+import { formatDecision, parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { lessons as all } from '../../lessons/index.ts';
 import { dataOf } from '../../lessons/kit/lesson-data.ts';
 import { besideOf, formatAddress, parseAddress, type RunAddress, usualRun } from './address.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Flight, Flights } from '../../core/frame/views/messages.ts';
-import { parseDecision } from '../../core/scenario/decision.ts';
+import type { Flight, Flights } from '../../core/pictures/frame/views/messages.ts';
+import { parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { fork, justAfter } from './decisions.ts';
 
 /** Message 10 is sent at 1 s, 20 at 2 s, and so on. */

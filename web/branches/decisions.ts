@@ -1,7 +1,7 @@
 import { formatDuration } from '../../core/text/duration.ts';
-import { flightNamed, type Flight, type Flights } from '../../core/frame/views/messages.ts';
+import { flightNamed, type Flight, type Flights } from '../../core/pictures/frame/views/messages.ts';
 import { whoIs } from '../../core/text/names.ts';
-import { longestPlayMs, timeOf, type Decision } from '../../core/scenario/decision.ts';
+import { longestPlayMs, timeOf, type Decision } from '../../core/simulator/scenario/decision.ts';
 import {
   messageFaultKinds,
   simulatedFaults,
@@ -10,7 +10,7 @@ import {
   type FaultSpan,
   type MessageName,
   type UntimedFault,
-} from '../../core/scenario/faults.ts';
+} from '../../core/simulator/scenario/faults.ts';
 import type { LessonData } from '../../lessons/kit/lesson-data.ts';
 
 /** @returns a message in words: `call of caller 3`, `reply to Ana`. */

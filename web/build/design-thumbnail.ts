@@ -1,10 +1,10 @@
 import guest from 'virtual:design-guest';
-import { designSequence } from '../../core/design/diagram/design-sequence.ts';
-import { loadDesign } from '../../core/design/load-design.ts';
-import { searchDesign } from '../../core/design/search/search-design.ts';
-import { svgFile } from '../../core/frame/figure/in-page.ts';
-import { markupOf } from '../../core/frame/figure/svg.ts';
-import { sequenceDrawings } from '../../core/frame/sequence/sequence-drawing.ts';
+import { designSequence } from '../../core/authoring/design/diagram/design-sequence.ts';
+import { loadDesign } from '../../core/authoring/design/load-design.ts';
+import { searchDesign } from '../../core/authoring/design/search/search-design.ts';
+import { svgFile } from '../../core/pictures/frame/figure/in-page.ts';
+import { markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import { sequenceDrawings } from '../../core/pictures/frame/sequence/sequence-drawing.ts';
 import { openDesignSandbox } from '../../core/node/sandbox.ts';
 import { firstExample } from '../pages/design/first-example.ts';
 import { thumbnailFile } from '../site/thumbnail-file.ts';

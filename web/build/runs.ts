@@ -1,7 +1,7 @@
 /** The runs and figures that several pages show. Each is simulated once and cached. */
-import type { Figure } from '../../core/frame/figure/figure.ts';
-import { withLanes } from '../../core/frame/figure/with-lanes.ts';
-import { run } from '../../core/language/index.ts';
+import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
+import { withLanes } from '../../core/pictures/frame/figure/with-lanes.ts';
+import { run } from '../../core/authoring/language/index.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { chosenBy, type Excerpt } from '../../lessons/extras/excerpt.ts';

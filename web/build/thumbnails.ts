@@ -1,11 +1,11 @@
 /** `NAME-card.svg`: the picture on a card. Pages fetch it when the card comes into view: see `web/site/thumbnail.ts`. */
-import { painterOf } from '../../core/drawings/painters.ts';
-import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { Shape } from '../../core/frame/figure/shape.ts';
-import { svgContent } from '../../core/frame/figure/svg.ts';
-import { pacingOf } from '../../core/frame/stage/pacing.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
-import { captionRoom, type StageSize } from '../../core/frame/stage/plan.ts';
+import { painterOf } from '../../core/pictures/drawings/painters.ts';
+import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
+import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
+import { svgContent } from '../../core/pictures/frame/figure/svg.ts';
+import { pacingOf } from '../../core/pictures/frame/stage/pacing.ts';
+import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
+import { captionRoom, type StageSize } from '../../core/pictures/frame/stage/plan.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { lessonRun } from '../../core/fence/lesson-run.ts';
-import { runViews } from '../../core/frame/views/view.ts';
+import { lessonRun } from '../../core/embedding/fence/lesson-run.ts';
+import { runViews } from '../../core/pictures/frame/views/view.ts';
 import { drawEnding } from '../../core/node/views/ending.ts';
 import { catalog, readFigureText, storyBeats } from '../../core/node/views/package-data.ts';
 import { decodeText } from '../../core/text/decode.ts';
@@ -28,7 +28,7 @@ export function viewTargets(root: string): Targets {
   return {
     'zootrope:view-files': moduleOf(indexCode),
     ...targetsFor(viewNames, (name) => ({
-      [`embed/view-${name}.js`]: moduleOf(() => `export * from '../../core/views/${name}.ts';`),
+      [`embed/view-${name}.js`]: moduleOf(() => `export * from '../../core/pictures/views/${name}.ts';`),
     })),
     ...targetsFor(simulators, (name) => ({
       [`embed/${name}-view.js`]: moduleOf(() => `export * from './${name}-view.ts';`),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { PanelBox, StageMessage, StageStep } from '../../core/frame/stage/stage.ts';
-import { run } from '../../core/language/index.ts';
-import { stageOfText } from '../../core/language/stage.ts';
+import type { PanelBox, StageMessage, StageStep } from '../../core/pictures/frame/stage/stage.ts';
+import { run } from '../../core/authoring/language/index.ts';
+import { stageOfText } from '../../core/authoring/language/stage.ts';
 import { stepArrowsOf } from './step-arrows.ts';
 
 const box = (id: string): PanelBox => ({

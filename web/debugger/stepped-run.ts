@@ -1,6 +1,6 @@
-import { positionAt, type StagePosition } from '../../core/frame/stage/playback.ts';
-import type { Stage } from '../../core/frame/stage/stage.ts';
-import { hasHappened } from '../../core/frame/stage/track.ts';
+import { positionAt, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
+import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+import { hasHappened } from '../../core/pictures/frame/stage/track.ts';
 import { FinishedRun } from '../player/finished-run.ts';
 import type { RunEvent, RunFrame } from '../player/run-source.ts';
 

@@ -1,5 +1,5 @@
-import type { ViewSteps } from '../../core/frame/views/view.ts';
-import type { TimelinePainter } from '../../core/views/timeline.ts';
+import type { ViewSteps } from '../../core/pictures/frame/views/view.ts';
+import type { TimelinePainter } from '../../core/pictures/views/timeline.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 
 /** What the element knows before it loads a view. */

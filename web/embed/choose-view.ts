@@ -6,7 +6,7 @@ import {
   resemblesSentences,
   splitSettings,
   withAttributes,
-} from '../../core/fence/figure-spec.ts';
+} from '../../core/embedding/fence/figure-spec.ts';
 import type { CaptionedView, ViewOrder } from './captioned-view.ts';
 import { missing } from './not-loaded.ts';
 import { prebuiltTimeline } from './prebuilt-timeline.ts';
@@ -55,10 +55,10 @@ async function prebuiltMachine(spec: FenceSpec, { read, text }: ViewOrder): Prom
   if (!loadChart || hasRunSettings || resemblesSentences(spec.text)) return undefined;
   const [{ showMachine }, chart, parser] = await Promise.all([
     // `views.machine` shares its files with the simulator.
-    import('../../core/views/machine.ts'),
+    import('../../core/pictures/views/machine.ts'),
     loadChart(),
     // The text may be a fallback, a title or a run.
-    spec.text.trim() === '' ? undefined : import('../../core/fence/read-spec.ts'),
+    spec.text.trim() === '' ? undefined : import('../../core/embedding/fence/read-spec.ts'),
   ]);
   if (parser && !hasOnlyComments(parser.readElement(read, text, 0).text)) return undefined;
   const view = showMachine(chart.default);

@@ -1,6 +1,6 @@
-import { readEndingSettings } from '../../core/fence/ending-settings.ts';
-import { captionFrom, type FenceSpec, SettingError } from '../../core/fence/figure-spec.ts';
-import { type EndingInput, showEnding } from '../../core/views/ending.ts';
+import { readEndingSettings } from '../../core/embedding/fence/ending-settings.ts';
+import { captionFrom, type FenceSpec, SettingError } from '../../core/embedding/fence/figure-spec.ts';
+import { type EndingInput, showEnding } from '../../core/pictures/views/ending.ts';
 import type { CaptionedView } from './captioned-view.ts';
 import { missing } from './not-loaded.ts';
 import { noteFor } from './report-problems.ts';

@@ -1,7 +1,7 @@
-import { type DrawingSize, svgInPage } from '../../core/frame/figure/in-page.ts';
-import { make } from '../../core/stepper/make.ts';
-import { addStepper, nodeOf, stepperStyles } from '../../core/stepper/stepper.ts';
-import type { TimelinePainter } from '../../core/views/timeline.ts';
+import { type DrawingSize, svgInPage } from '../../core/pictures/frame/figure/in-page.ts';
+import { make } from '../../core/embedding/stepper/make.ts';
+import { addStepper, nodeOf, stepperStyles } from '../../core/embedding/stepper/stepper.ts';
+import type { TimelinePainter } from '../../core/pictures/views/timeline.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import { lessonLink } from './attributes.ts';
 import { chooseView } from './choose-view.ts';

@@ -1,8 +1,8 @@
-import { extraHeight, notesHeight } from '../../core/frame/figure/plan-notes.ts';
-import { svgContent } from '../../core/frame/figure/svg.ts';
-import { make } from '../../core/stepper/make.ts';
+import { extraHeight, notesHeight } from '../../core/pictures/frame/figure/plan-notes.ts';
+import { svgContent } from '../../core/pictures/frame/figure/svg.ts';
+import { make } from '../../core/embedding/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
-import type { Figure } from '../../core/frame/figure/figure.ts';
+import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
 import type { Stop, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
 import type { StopList } from '../../lessons/kit/element/attributes.ts';
 import { keepRoom, type PictureNeeds } from './keep-room.ts';

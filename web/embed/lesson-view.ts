@@ -1,7 +1,7 @@
-import type { Catalog } from '../../core/fence/catalog.ts';
-import { captionFrom } from '../../core/fence/figure-spec.ts';
-import { playLesson, withPrimerSettings } from '../../core/fence/named-lesson.ts';
-import { titleIn } from '../../core/fence/read-spec.ts';
+import type { Catalog } from '../../core/embedding/fence/catalog.ts';
+import { captionFrom } from '../../core/embedding/fence/figure-spec.ts';
+import { playLesson, withPrimerSettings } from '../../core/embedding/fence/named-lesson.ts';
+import { titleIn } from '../../core/embedding/fence/read-spec.ts';
 import type { CaptionedView, ViewOrder } from './captioned-view.ts';
 import { loadView, withSpec } from './load-view.ts';
 

@@ -1,9 +1,9 @@
-import { captionFrom, type FenceSpec, harmExpectation } from '../../core/fence/figure-spec.ts';
-import type { SteppedInput } from '../../core/frame/views/stops.ts';
-import { timeWithin } from '../../core/frame/views/view.ts';
+import { captionFrom, type FenceSpec, harmExpectation } from '../../core/embedding/fence/figure-spec.ts';
+import type { SteppedInput } from '../../core/pictures/frame/views/stops.ts';
+import { timeWithin } from '../../core/pictures/frame/views/view.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { timeIn } from '../../core/trace/time-in.ts';
-import { showTimeline, type TimelinePainter } from '../../core/views/timeline.ts';
+import { showTimeline, type TimelinePainter } from '../../core/pictures/views/timeline.ts';
 import { type AttributeReader, isPrebuilt } from '../../lessons/kit/element/attributes.ts';
 import type { LessonFigures } from '../../lessons/kit/element/lesson-figures.ts';
 import type { FigureSettingName } from '../../lessons/kit/element/settings.ts';

@@ -1,6 +1,6 @@
-import { svgFile } from '../../core/frame/figure/in-page.ts';
-import { markupOf } from '../../core/frame/figure/svg.ts';
-import { formatDecision } from '../../core/scenario/decision.ts';
+import { svgFile } from '../../core/pictures/frame/figure/in-page.ts';
+import { markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import { formatDecision } from '../../core/simulator/scenario/decision.ts';
 import { withoutStory } from '../../lessons/kit/source/open/bare-beat.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import { canMake } from '../../lessons/kit/source/open/controls.ts';

@@ -1,5 +1,5 @@
-import type { TextRun } from '../../core/language/index.ts';
-import type { Diagnostic } from '../../core/language/parse/diagnostic.ts';
+import type { TextRun } from '../../core/authoring/language/index.ts';
+import type { Diagnostic } from '../../core/authoring/language/parse/diagnostic.ts';
 
 /** @returns the note for a mistake, whose line is 0 if it is about an attribute. */
 export function noteFor({ line, message, suggestion }: Omit<Diagnostic, 'code'>): Error {

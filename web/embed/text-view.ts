@@ -1,4 +1,4 @@
-import { checkText, provenRun, textCaption } from '../../core/fence/check-text.ts';
+import { checkText, provenRun, textCaption } from '../../core/embedding/fence/check-text.ts';
 import type { CaptionedView, ViewOrder } from './captioned-view.ts';
 import { loadView, withSpec } from './load-view.ts';
 import { reportProblems } from './report-problems.ts';

@@ -1,5 +1,5 @@
-import { run } from '../../core/language/index.ts';
-import { verdictOf } from '../../core/language/judge/verdict.ts';
+import { run } from '../../core/authoring/language/index.ts';
+import { verdictOf } from '../../core/authoring/language/judge/verdict.ts';
 import { readSeed } from '../../lessons/kit/choose.ts';
 import { type AttributeReader, textStops } from '../../lessons/kit/element/attributes.ts';
 import type { EmbeddedFigure } from './figure.ts';

@@ -1,8 +1,8 @@
 <!-- The debugger for one run of the reader's code. A fault changes the run's plan. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { Decision } from '../../core/scenario/decision.ts';
-  import type { RunPlan } from '../../core/search/opponent.ts';
+  import type { Decision } from '../../core/simulator/scenario/decision.ts';
+  import type { RunPlan } from '../../core/analysis/search/opponent.ts';
   import { fork } from '../branches/decisions.ts';
   import Debugger from '../debugger/Debugger.svelte';
   import { Debugging } from '../debugger/debugging.svelte.ts';

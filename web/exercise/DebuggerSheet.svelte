@@ -1,7 +1,7 @@
 <!-- Opens a run of the reader's code in the debugger, in place of the rest of the beat. The browser's Back closes it. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { RunPlan } from '../../core/search/opponent.ts';
+  import type { RunPlan } from '../../core/analysis/search/opponent.ts';
   import type { CodeAttempts } from './attempts.svelte.ts';
   import CodeStage from './CodeStage.svelte';
   import { openingStep } from './opening-step.ts';

@@ -1,4 +1,4 @@
-import type { OpponentProgress } from '../../core/search/opponent.ts';
+import type { OpponentProgress } from '../../core/analysis/search/opponent.ts';
 import { askSandbox, StuckError } from '../sandbox/ask-sandbox.ts';
 import { askOnce, createWorker, failureMessage } from '../worker.ts';
 import type { EngineJob, EngineReply } from './engine.worker.ts';

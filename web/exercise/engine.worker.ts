@@ -1,7 +1,7 @@
 /** Runs a reader's code. Every version gets a sandbox of its own, which is opened while the reader is still typing. */
 import guest from 'virtual:guest';
-import { openSandbox, type Sandbox } from '../../core/sandbox/sandbox.ts';
-import type { OpponentProgress, RunPlan } from '../../core/search/opponent.ts';
+import { openSandbox, type Sandbox } from '../../core/authoring/sandbox/sandbox.ts';
+import type { OpponentProgress, RunPlan } from '../../core/analysis/search/opponent.ts';
 import type { ProgramSource } from '../../core/trace/record.ts';
 import { attackOn, type DraggedAttack, draggedPlan } from '../../lessons/kit/exercise/attack.ts';
 import type { Exercise } from '../../lessons/kit/exercise/exercise.ts';

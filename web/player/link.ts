@@ -1,4 +1,4 @@
-import { formatDecision } from '../../core/scenario/decision.ts';
+import { formatDecision } from '../../core/simulator/scenario/decision.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import { editionNumber, inEdition } from '../../lessons/kit/source/open/editions.ts';

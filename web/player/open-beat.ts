@@ -1,4 +1,4 @@
-import { timeOf } from '../../core/scenario/decision.ts';
+import { timeOf } from '../../core/simulator/scenario/decision.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import type { PosterBeat } from '../../lessons/kit/source/open/poster-beat.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';

@@ -1,5 +1,5 @@
-import { liveStrip } from '../../core/frame/strip/live-strip.ts';
-import { timeOf } from '../../core/scenario/decision.ts';
+import { liveStrip } from '../../core/pictures/frame/strip/live-strip.ts';
+import { timeOf } from '../../core/simulator/scenario/decision.ts';
 import type { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import { newsOf } from './news.ts';
 import type { RunEvent, RunFrame, RunSource } from './run-source.ts';

@@ -1,7 +1,7 @@
-import type { Finding } from '../../core/check/verdict.ts';
-import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
-import type { Decision } from '../../core/scenario/decision.ts';
+import type { Finding } from '../../core/analysis/check/verdict.ts';
+import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
+import type { DebuggedRun } from '../../core/pictures/stage/debugged-run.ts';
+import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
 import { createWorker, type LazyWorker } from '../worker.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDecision } from '../../core/scenario/decision.ts';
+import { parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';

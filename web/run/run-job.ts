@@ -1,9 +1,9 @@
-import { isComplete } from '../../core/facts/steps.ts';
-import type { Figure } from '../../core/frame/figure/figure.ts';
-import { figureOf } from '../../core/frame/figure/figure-of.ts';
-import type { Words } from '../../core/frame/reading/words.ts';
+import { isComplete } from '../../core/analysis/facts/steps.ts';
+import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
+import { figureOf } from '../../core/pictures/frame/figure/figure-of.ts';
+import type { Words } from '../../core/pictures/frame/reading/words.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { debuggedRun } from '../../core/stage/debugged-run.ts';
+import { debuggedRun } from '../../core/pictures/stage/debugged-run.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { editionOf, unknownTarget } from '../../lessons/kit/choose.ts';
@@ -20,7 +20,7 @@ import {
 } from '../../lessons/kit/run.ts';
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
-import { wordsOf } from '../../core/cast/words.ts';
+import { wordsOf } from '../../core/simulator/cast/words.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 

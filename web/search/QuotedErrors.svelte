@@ -1,6 +1,6 @@
 <!-- The errors in a log that no diagnosis covers, in the log's own words. -->
 <script lang="ts">
-  import type { ErrorQuotes } from '../../core/incident/client-log/summary.ts';
+  import type { ErrorQuotes } from '../../core/incidents/client-log/summary.ts';
 
   const { heading, quotes }: ErrorQuotes = $props();
 </script>

@@ -1,5 +1,5 @@
-import { diagnoseLogs } from '../../core/incident/client-log/diagnose.ts';
-import { type ErrorQuotes, quoteUnknownErrors, whyNoDiagnosis } from '../../core/incident/client-log/summary.ts';
+import { diagnoseLogs } from '../../core/incidents/client-log/diagnose.ts';
+import { type ErrorQuotes, quoteUnknownErrors, whyNoDiagnosis } from '../../core/incidents/client-log/summary.ts';
 import { matchLessons } from '../../lessons/extras/match-lessons.ts';
 import type { SearchEntry } from '../build/search-entry.ts';
 import { isPastedLog } from './query-kind.ts';

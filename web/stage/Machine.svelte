@@ -1,7 +1,7 @@
 <!-- The statechart of a box's machine, with every process that runs it. Fills its parent. -->
 <script lang="ts" module>
   import { charts } from 'zootrope:statecharts';
-  import type { Chart } from '../../core/frame/chart/chart.ts';
+  import type { Chart } from '../../core/pictures/frame/chart/chart.ts';
 
   /** By machine; null if it couldn't be loaded. */
   let loaded = $state.raw<Record<string, Chart | null>>({});
@@ -14,12 +14,12 @@
 </script>
 
 <script lang="ts">
-  import { currentCode } from '../../core/frame/chart/code.ts';
-  import { describeScene, machinesOf, newsOf, sceneOf, wordedFor } from '../../core/frame/chart/scene.ts';
-  import { drawChart } from '../../core/frame/chart/draw-chart.ts';
-  import { machineTitle } from '../../core/frame/chart/words.ts';
-  import type { Stage, StageMachine } from '../../core/frame/stage/stage.ts';
-  import type { Instant } from '../../core/frame/stage/track.ts';
+  import { currentCode } from '../../core/pictures/frame/chart/code.ts';
+  import { describeScene, machinesOf, newsOf, sceneOf, wordedFor } from '../../core/pictures/frame/chart/scene.ts';
+  import { drawChart } from '../../core/pictures/frame/chart/draw-chart.ts';
+  import { machineTitle } from '../../core/pictures/frame/chart/words.ts';
+  import type { Stage, StageMachine } from '../../core/pictures/frame/stage/stage.ts';
+  import type { Instant } from '../../core/pictures/frame/stage/track.ts';
   import type { StoryMoves } from '../../lessons/kit/story/story.ts';
   import ChartView from './ChartView.svelte';
   import WholeMachine from './WholeMachine.svelte';

@@ -1,8 +1,8 @@
 <!-- A dialog with every state and transition of a machine. -->
 <script lang="ts">
-  import type { Chart } from '../../core/frame/chart/chart.ts';
-  import { describeDiagram } from '../../core/frame/chart/diagram.ts';
-  import { drawDiagram } from '../../core/frame/chart/draw-diagram.ts';
+  import type { Chart } from '../../core/pictures/frame/chart/chart.ts';
+  import { describeDiagram } from '../../core/pictures/frame/chart/diagram.ts';
+  import { drawDiagram } from '../../core/pictures/frame/chart/draw-diagram.ts';
   import ChartView from './ChartView.svelte';
 
   interface Props {

@@ -1,8 +1,8 @@
-import type { DrawingPainter } from '../../core/frame/stage/scene.ts';
+import type { DrawingPainter } from '../../core/pictures/frame/stage/scene.ts';
 
-const painters = import.meta.glob<DrawingPainter>('../../core/drawings/*/paint.ts', { import: 'default' });
+const painters = import.meta.glob<DrawingPainter>('../../core/pictures/drawings/*/paint.ts', { import: 'default' });
 
 /** Downloads one drawing's painter. Without a name, it downloads nothing. */
 export async function loadPainter(name: string | undefined): Promise<DrawingPainter | undefined> {
-  return name === undefined ? undefined : painters[`../../core/drawings/${name}/paint.ts`]!();
+  return name === undefined ? undefined : painters[`../../core/pictures/drawings/${name}/paint.ts`]!();
 }

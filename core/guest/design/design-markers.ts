@@ -1,4 +1,4 @@
-/** What core/sandbox/design-wraps.ts makes a design call, besides the markers of every program. */
+/** What core/authoring/sandbox/design-wraps.ts makes a design call, besides the markers of every program. */
 
 import { volatileFields, type DesignScope } from '../../machines/program/design-protocol.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';

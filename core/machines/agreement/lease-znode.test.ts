@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import { beliefsApart } from '../../check/mutual-exclusion.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import type { Cue } from '../../scenario/scenario.ts';
-import { simulate } from '../../sim/simulate.ts';
+import { beliefsApart } from '../../analysis/check/mutual-exclusion.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { Cue } from '../../simulator/scenario/scenario.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import { fenced, znodeHolder } from '../fixtures/lease-znode-runs.ts';
 import { closes, header } from '../fixtures/sessions.ts';

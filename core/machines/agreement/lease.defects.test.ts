@@ -1,7 +1,7 @@
 /** What goes wrong with the lease lock as it was published, by schedule, and does not with the corrected one. */
 import { describe, expect, test } from 'vitest';
-import { beliefsApart } from '../../check/mutual-exclusion.ts';
-import type { Fault } from '../../scenario/faults.ts';
+import { beliefsApart } from '../../analysis/check/mutual-exclusion.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
 import {
   acquires,
   beliefs,

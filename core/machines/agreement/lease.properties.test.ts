@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import { beliefsApart } from '../../check/mutual-exclusion.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import type { Cue } from '../../scenario/scenario.ts';
+import { beliefsApart } from '../../analysis/check/mutual-exclusion.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { Cue } from '../../simulator/scenario/scenario.ts';
 import { acquires, grantor, holder, publishedHolder, runLease, said, tells } from '../fixtures/lease-runs.ts';
 
 const names = ['ana', 'bo', 'cleo'];

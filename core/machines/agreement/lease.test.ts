@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { beliefsApart } from '../../check/mutual-exclusion.ts';
+import { beliefsApart } from '../../analysis/check/mutual-exclusion.ts';
 import { replay } from '../../kernel/replay.ts';
-import type { Fault } from '../../scenario/faults.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
 import { writeTrace } from '../../trace/ndjson.ts';
 import {
   acquires,

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { beliefsApart } from '../../check/mutual-exclusion.ts';
-import { committedEntriesStay } from '../../check/fixtures/committed-entries-stay.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import type { Cue } from '../../scenario/scenario.ts';
+import { beliefsApart } from '../../analysis/check/mutual-exclusion.ts';
+import { committedEntriesStay } from '../../analysis/check/fixtures/committed-entries-stay.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { Cue } from '../../simulator/scenario/scenario.ts';
 import type { Trace } from '../../trace/record.ts';
 import { decidingNodes, holderByLog, naiveHolder } from '../fixtures/consensus-lock-runs.ts';
 import { acquires, beliefs, grantor, runLease, said, tells } from '../fixtures/lease-runs.ts';

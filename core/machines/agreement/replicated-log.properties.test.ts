@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import { committedEntriesStay } from '../../check/fixtures/committed-entries-stay.ts';
-import { oneLeaderAnEpoch } from '../../check/fixtures/one-leader-an-epoch.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import type { Cue } from '../../scenario/scenario.ts';
+import { committedEntriesStay } from '../../analysis/check/fixtures/committed-entries-stay.ts';
+import { oneLeaderAnEpoch } from '../../analysis/check/fixtures/one-leader-an-epoch.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { Cue } from '../../simulator/scenario/scenario.ts';
 import type { Trace, Typed } from '../../trace/record.ts';
 import { announced, nodeNames, proposes, runLog } from '../fixtures/replicated-log-runs.ts';
 

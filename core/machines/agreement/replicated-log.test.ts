@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { committedEntriesStay } from '../../check/fixtures/committed-entries-stay.ts';
-import { oneLeaderAnEpoch } from '../../check/fixtures/one-leader-an-epoch.ts';
+import { committedEntriesStay } from '../../analysis/check/fixtures/committed-entries-stay.ts';
+import { oneLeaderAnEpoch } from '../../analysis/check/fixtures/one-leader-an-epoch.ts';
 import { replay } from '../../kernel/replay.ts';
 import { writeTrace } from '../../trace/ndjson.ts';
 import { drive } from '../fixtures/drive.ts';

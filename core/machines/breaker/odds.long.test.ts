@@ -1,7 +1,7 @@
 /** What breakers do to a service that is nearly always well, against theory. */
 
 import { describe, expect, test } from 'vitest';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import { breakerAsWritten, breakerCorrected, openTimeMs, type BreakerRules } from './rules.ts';
 import { cockatielConsecutive } from './libraries.ts';
 import { breakerBench } from '../fixtures/breaker-bench.ts';

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import { cacheAsWritten, cacheCorrected, cacheWiredNaively, isTooSlow, type CacheRules } from './rules.ts';
 import { breaks, cacheBench, hangs, says, type Answers, type CacheBench } from '../fixtures/cache-bench.ts';
 import { hungStore } from '../fixtures/cache-stack.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Fault } from '../../scenario/faults.ts';
-import { simulate } from '../../sim/simulate.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { header } from '../fixtures/sessions.ts';
 import { chargeMachine } from '../idempotency/charge.ts';
 import { toEndpointAnswer, fromEndpointAnswer } from './layer.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import {
   hybridAsWritten,
   hybridBound,

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replay } from '../../kernel/replay.ts';
-import { simulate } from '../../sim/simulate.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { traceVersion, type Trace } from '../../trace/record.ts';
-import { stepsOf } from '../../facts/steps.ts';
+import { stepsOf } from '../../analysis/facts/steps.ts';
 import { clockNodeMachine, type Stamp } from './node.ts';
 import { hybridAsWritten, hybridCompare, hybridCorrected, type HybridRules } from './hybrid-clock.ts';
 import { trueClock, vectorOrder } from './clocks.ts';

@@ -1,6 +1,6 @@
 /** Whole runs. Ana has the lock from 0, Bo waits from 1 s, and messages take no time unless a test says so. */
 import { describe, expect, test } from 'vitest';
-import type { Fault, MessageFault } from '../../scenario/faults.ts';
+import type { Fault, MessageFault } from '../../simulator/scenario/faults.ts';
 import { cut, heldMs, losses, runService, said, tells, turns, type Setting } from '../fixtures/lock-service-runs.ts';
 import { stepsAt } from '../fixtures/run.ts';
 import { presets, type PresetId } from './presets.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
 import { replay } from '../../kernel/replay.ts';
-import type { Fault } from '../../scenario/faults.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
 import { actorsOf, contenders, cut, runService, said, tells } from '../fixtures/lock-service-runs.ts';
 import { presets } from './presets.ts';

@@ -1,9 +1,9 @@
 /** What goes wrong with a lock as it is written, and with what it does not. */
 import { describe, expect, test } from 'vitest';
-import { fencingTokensGrow, writesInOrder } from '../../check/writes-in-order.ts';
-import { mutualExclusion } from '../../check/mutual-exclusion.ts';
-import { stepsInto, stepsOf } from '../../facts/steps.ts';
-import type { Fault } from '../../scenario/faults.ts';
+import { fencingTokensGrow, writesInOrder } from '../../analysis/check/writes-in-order.ts';
+import { mutualExclusion } from '../../analysis/check/mutual-exclusion.ts';
+import { stepsInto, stepsOf } from '../../analysis/facts/steps.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
 import {
   asWritten,

@@ -4,10 +4,10 @@
  * Source: "When LLM Failures Weren't About Load, But Timing".
  */
 import { describe, expect, test } from 'vitest';
-import { lockedCaller, model } from '../../cast/zookeeper.ts';
-import { stepsOf } from '../../facts/steps.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import { simulate } from '../../sim/simulate.ts';
+import { lockedCaller, model } from '../../simulator/cast/zookeeper.ts';
+import { stepsOf } from '../../analysis/facts/steps.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { traceVersion, type Trace } from '../../trace/record.ts';
 
 const gate = { path: '/gate', permits: 1, sessionTimeoutMs: 10_000, servers: 1 };

@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import { fencingTokensGrow, writesInOrder } from '../../check/writes-in-order.ts';
-import { fifo } from '../../check/fixtures/fifo.ts';
-import { mutualExclusion } from '../../check/mutual-exclusion.ts';
-import { stepsOf } from '../../facts/steps.ts';
-import type { Fault } from '../../scenario/faults.ts';
+import { fencingTokensGrow, writesInOrder } from '../../analysis/check/writes-in-order.ts';
+import { fifo } from '../../analysis/check/fixtures/fifo.ts';
+import { mutualExclusion } from '../../analysis/check/mutual-exclusion.ts';
+import { stepsOf } from '../../analysis/facts/steps.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
 import { drive } from '../fixtures/drive.ts';
 import { corrected, stage, staying, type Holder } from '../fixtures/holders.ts';

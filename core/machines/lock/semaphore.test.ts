@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import { mutualExclusion } from '../../check/mutual-exclusion.ts';
-import { stepsInto } from '../../facts/steps.ts';
+import { mutualExclusion } from '../../analysis/check/mutual-exclusion.ts';
+import { stepsInto } from '../../analysis/facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import type { Cue } from '../../scenario/scenario.ts';
-import { simulate } from '../../sim/simulate.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { Cue } from '../../simulator/scenario/scenario.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import { header } from '../fixtures/sessions.ts';
 import { queueLockPath, semaphoreMachine } from './semaphore.ts';

@@ -126,7 +126,7 @@ const toEnd = [
   { guard: 'quits', target: 'gaveUp' },
 ] as const;
 
-/** Needs a clocked actor. core/cast/programs.ts has its wires. */
+/** Needs a clocked actor. core/simulator/cast/programs.ts has its wires. */
 export const programMachine = setup({
   types: types<ProgramInput, ProgramContext, ProgramEvent, ProgramEffect>(),
   guards: {

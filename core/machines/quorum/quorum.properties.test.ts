@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import type { Cue } from '../../scenario/scenario.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { Cue } from '../../simulator/scenario/scenario.ts';
 import type { Trace, Typed } from '../../trace/record.ts';
 import { calls, cancels, outcomes, runQuorum, values } from '../fixtures/quorum-runs.ts';
 import type { QuorumForm } from './quorum-of.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Fault } from '../../scenario/faults.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
 import { calls, outcomes, runQuorum, slow, values } from '../fixtures/quorum-runs.ts';
 
 const nodes = { A: 'answers', B: 'answers', C: 'answers' } as const;

@@ -1,6 +1,6 @@
 /** What other people have measured of back-offs, measured of ours. Sums and seeds alone: the same in every engine. */
 import { describe, expect, test } from 'vitest';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import { kazooRetry } from './kazoo-presets.ts';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { contend } from '../fixtures/backoff-contention.ts';

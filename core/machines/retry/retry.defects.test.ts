@@ -8,7 +8,7 @@ import { always, inTurn, retry, succeeded, timeout } from '../fixtures/retry-lay
 import { theCall, trial, type Answer, type Trial } from '../fixtures/retry-trial.ts';
 import type { Failure, Outcome } from '../calls/layer.ts';
 import { asWritten, corrected, type RetryPolicy } from './policy.ts';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import type { Layer } from '../stack/stack.ts';
 
 const failed = (error: string, definite: boolean, retryAfterMs?: number): Failure => ({

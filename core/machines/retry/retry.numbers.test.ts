@@ -1,6 +1,6 @@
 /** A burst of fifty calls on an endpoint that takes a few at a time and throttles the rest: what each back-off makes of it. */
 import { describe, expect, test } from 'vitest';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import { Agenda } from '../../kernel/agenda.ts';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { budgeted, refused, always, retry } from '../fixtures/retry-layers.ts';

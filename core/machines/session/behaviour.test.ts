@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import fc from 'fast-check';
-import type { Fault } from '../../scenario/faults.ts';
-import { simulate } from '../../sim/simulate.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { Request } from '../../zk/messages.ts';
 import { asks, firstTold, header, sessions, toldBy } from '../fixtures/sessions.ts';

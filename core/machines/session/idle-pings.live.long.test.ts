@@ -8,7 +8,7 @@ import { relay } from '../../../e2e/servers/relay.ts';
 import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { describeArms } from '../../../e2e/suite/describe-arms.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
-import { simulate } from '../../sim/simulate.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { decodeRequest } from '../../zk/decode.ts';
 import { header, sessions } from '../fixtures/sessions.ts';
 import { clientPresets } from './behaviour.ts';

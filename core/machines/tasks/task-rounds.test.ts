@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import { taskName } from '../fixtures/tasks.ts';
 import { shardHash } from './task-worker.ts';
 import { ledClaimsPerSecond, taskRounds, unprunedClaims, type Rounds, type RoundsOf } from '../fixtures/task-rounds.ts';

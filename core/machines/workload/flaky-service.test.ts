@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { streams } from '../../sim/server/streams.ts';
+import { streams } from '../../simulator/sim/server/streams.ts';
 import { drive } from '../fixtures/drive.ts';
 import { flakyServiceMachine } from './flaky-service.ts';
 

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { text as readText } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { reopenCalls } from '../../language/own-code/play-calls.ts';
+import { reopenCalls } from '../../authoring/language/own-code/play-calls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { startService, tryCalls, type TryCallsOptions } from '../testing.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { run as runText } from '../../language/index.ts';
-import { reopenCalls } from '../../language/own-code/play-calls.ts';
+import { run as runText } from '../../authoring/language/index.ts';
+import { reopenCalls } from '../../authoring/language/own-code/play-calls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { startService, tryCalls } from '../testing.ts';
 

@@ -1,6 +1,6 @@
 /** What the service reads in an HTTP request, and how it writes its answer. */
 import { STATUS_CODES } from 'node:http';
-import { httpStatusOf } from '../../facts/requests.ts';
+import { httpStatusOf } from '../../analysis/facts/requests.ts';
 import type { Outcome } from '../../machines/calls/layer.ts';
 import type { LostAs } from './virtual/options.ts';
 

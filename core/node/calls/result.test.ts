@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { lostReply, retrying, withNewKeys, withOneKey } from '../../language/own-code/fixtures/retrying.ts';
+import { lostReply, retrying, withNewKeys, withOneKey } from '../../authoring/language/own-code/fixtures/retrying.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { resultOf } from './result.ts';
 import { searchCalls } from './search.ts';

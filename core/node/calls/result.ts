@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { untestedVerdict, verdictOfCalls } from '../../language/own-code/calls-verdict.ts';
-import { judgeCalls, withOwnCode } from '../../language/own-code/play-calls.ts';
-import { storyOf } from '../../language/own-code/story.ts';
-import type { TextRun } from '../../language/run.ts';
+import { untestedVerdict, verdictOfCalls } from '../../authoring/language/own-code/calls-verdict.ts';
+import { judgeCalls, withOwnCode } from '../../authoring/language/own-code/play-calls.ts';
+import { storyOf } from '../../authoring/language/own-code/story.ts';
+import type { TextRun } from '../../authoring/language/run.ts';
 import { writeTrace } from '../../trace/ndjson.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
 import { callsPage } from './calls-pictures.ts';

@@ -1,4 +1,4 @@
-import type { TextRun } from '../../language/run.ts';
+import type { TextRun } from '../../authoring/language/run.ts';
 
 export interface HostedRun extends TextRun {
   /** When the service closed, if requests were still open. */

@@ -39,7 +39,7 @@ export async function openService(
 
 /** A text that expects nothing is only a backdrop for a test's own assertions, so a bad verdict is just a warning. */
 export async function failsOrWarns(text: string, { holds, why }: CallsResult): Promise<boolean> {
-  const { parseText } = await import('../../language/parse/parse-text.ts');
+  const { parseText } = await import('../../authoring/language/parse/parse-text.ts');
   if (parseText(text).script.expects.length > 0) return !holds;
   writeErr(`zootrope: the text has no “expect” line, so its verdict fails nothing. ${why}\n`);
   return false;
@@ -49,7 +49,7 @@ export async function failsOrWarns(text: string, { holds, why }: CallsResult): P
 export async function isRightlyUnused(text: string, { why }: CallsResult): Promise<boolean> {
   const { noRequests } = await import('./service/blind-spots.ts');
   if (!why.endsWith(noRequests)) return false;
-  const { parseText } = await import('../../language/parse/parse-text.ts');
+  const { parseText } = await import('../../authoring/language/parse/parse-text.ts');
   return parseText(text).script.expects.every(({ claim }) =>
     'least' in claim ? claim.least === 0 : claim.how === 'never',
   );

@@ -13,7 +13,7 @@ import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { gzip, gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { reopenCalls } from '../../language/own-code/play-calls.ts';
+import { reopenCalls } from '../../authoring/language/own-code/play-calls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { tryCalls, type TryCallsOptions } from '../testing.ts';
 

@@ -1,4 +1,4 @@
-import type { DesignDiagnostic } from '../../design/design.ts';
+import type { DesignDiagnostic } from '../../authoring/design/design.ts';
 import type { SearchSlice } from '../design/design-report.ts';
 import { searchInThread } from '../design/run-in-thread.ts';
 import { checkDesign } from '../docs/check-design.ts';

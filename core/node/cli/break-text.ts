@@ -1,7 +1,7 @@
-import { breaking, type Broken } from '../../language/search-faults.ts';
-import { failureIn } from '../../language/search-goal.ts';
-import { run } from '../../language/index.ts';
-import type { SearchKind } from '../../search/candidates.ts';
+import { breaking, type Broken } from '../../authoring/language/search-faults.ts';
+import { failureIn } from '../../authoring/language/search-goal.ts';
+import { run } from '../../authoring/language/index.ts';
+import type { SearchKind } from '../../analysis/search/candidates.ts';
 import { formatCount } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import { diagnosticLines } from '../docs/report.ts';

@@ -167,7 +167,7 @@ test.each([
 
 test('a text’s real trace gets the verdict of that run, and none if it was interrupted or altered', async () => {
   const trace = gunzipSync(
-    readFileSync(new URL('../../fence/fixtures/real-text.ndjson.gz', import.meta.url)),
+    readFileSync(new URL('../../embedding/fence/fixtures/real-text.ndjson.gz', import.meta.url)),
   ).toString();
   const checked = (content: string) => callZootrope('check', saved('real.ndjson', content));
   expect((await checked(trace)).stdout).toContain('✓ holds   expect no late write');

@@ -207,7 +207,7 @@ test.each(['# No settings', 'view: messages'])('a fault that hits nothing gets a
 });
 
 test('a chain’s trace opens as it was recorded, whether or not its release could drop the reply', async () => {
-  const earlier = join(import.meta.dirname, '../../language/fixtures/direct-hops-0.5.0.ndjson');
+  const earlier = join(import.meta.dirname, '../../authoring/language/fixtures/direct-hops-0.5.0.ndjson');
   const text = join(folder, 'text.txt');
   const current = join(folder, 'trace.ndjson');
   writeFileSync(text, (JSON.parse(readFileSync(earlier, 'utf8').split('\n')[0]!) as { text: string }).text);

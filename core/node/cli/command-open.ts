@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
-import { openFiles } from '../../archive/open-files.ts';
-import type { EntryStore } from '../../archive/stored-file.ts';
+import { openFiles } from '../../incidents/archive/open-files.ts';
+import type { EntryStore } from '../../incidents/archive/stored-file.ts';
 import {
   type IncidentSources,
   classifyFiles,
@@ -15,17 +15,17 @@ import {
   diagnoseSources,
   whyNoIncidents,
   whyNoHistory,
-} from '../../incident/sources.ts';
-import type { DiagnosedClient } from '../../incident/client-log/diagnose.ts';
-import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from '../../incident/client-log/summary.ts';
-import { fewNotes } from '../../incident/wording.ts';
+} from '../../incidents/sources.ts';
+import type { DiagnosedClient } from '../../incidents/client-log/diagnose.ts';
+import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from '../../incidents/client-log/summary.ts';
+import { fewNotes } from '../../incidents/wording.ts';
 import { formatFirst } from '../../text/sentence.ts';
-import { clientOf, isClientLog, nameLogs } from '../../incident/match-clients.ts';
-import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
-import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
-import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
-import { fileName, type NamedFile, serverFilesIn } from '../../incident/files.ts';
-import type { NamedIncident } from '../../incident/explain.ts';
+import { clientOf, isClientLog, nameLogs } from '../../incidents/match-clients.ts';
+import type { HistoryQuery, ServerHistory } from '../../incidents/read-history.ts';
+import { isTrace, readClientTrace } from '../../incidents/client-trace.ts';
+import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incidents/report.ts';
+import { fileName, type NamedFile, serverFilesIn } from '../../incidents/files.ts';
+import type { NamedIncident } from '../../incidents/explain.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { temporaryStore } from '../incident/temporary-store.ts';
 import { fastText, useNative } from '../wire/native.ts';

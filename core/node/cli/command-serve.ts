@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { serverNames } from '../../scenario/faults.ts';
+import { serverNames } from '../../simulator/scenario/faults.ts';
 import { serve, serverCounts, tickTimeRangeMs, type ServeSettings } from '../serve/serve.ts';
 import { controlsOf } from '../serve/trial/control-port.ts';
 import { largestScriptMb, readScript } from '../serve/trial/fault-script.ts';

@@ -13,10 +13,10 @@ import type { Options } from './options.ts';
 import { waitingFor } from './progress.ts';
 import { formatColumns, formatFirst } from '../../text/sentence.ts';
 import { formatDuration } from '../../text/duration.ts';
-import type { Ephemeral } from '../../incident/ephemeral.ts';
-import { capitalizeName, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
-import { waitingIn } from '../../incident/no-loss-headline.ts';
-import { downgradeFlaw } from '../../incident/wording.ts';
+import type { Ephemeral } from '../../incidents/ephemeral.ts';
+import { capitalizeName, type NameOf, namesFromData, clientNamer } from '../../incidents/names.ts';
+import { waitingIn } from '../../incidents/no-loss-headline.ts';
+import { downgradeFlaw } from '../../incidents/wording.ts';
 
 /** How long a server that is down may delay the report. */
 const connectWithinMs = 3_000;

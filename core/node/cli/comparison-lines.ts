@@ -1,4 +1,4 @@
-import { isUnpaired, type Comparison } from '../../check/comparison.ts';
+import { isUnpaired, type Comparison } from '../../analysis/check/comparison.ts';
 import { formatClock } from '../../text/duration.ts';
 import { isStandardOutput } from './out-file.ts';
 

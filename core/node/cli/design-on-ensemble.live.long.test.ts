@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const read = (file: string): string => readFileSync(file, 'utf8');
-const fencing = `${read('core/design/fixtures/tasks/fencing-token.js').replace("'30s'", "'18s'")}runUntil('24s');`;
+const fencing = `${read('core/authoring/design/fixtures/tasks/fencing-token.js').replace("'30s'", "'18s'")}runUntil('24s');`;
 const cast = `const app = participant('App', { onRestart() { this.isBack = true; } });
 const zk = zookeeper('ZooKeeper', { session: '10s' });
 const db = participant('DB', { n: 0, add() { this.n++; return 'added'; } });`;
@@ -66,13 +66,13 @@ describe('a design on a real ZooKeeper', needs(startableZooKeeper), () => {
     ['fencing without its check', fencing.replace('token < this.highest', 'false'), 1, /writer = Migrator 1/],
     [
       'membership',
-      `${read('core/design/fixtures/tasks/group-membership.js')}runUntil('23s');`,
+      `${read('core/authoring/design/fixtures/tasks/group-membership.js')}runUntil('23s');`,
       0,
       /expires, which deletes \/cluster\/members\/ingest-1/,
     ],
     [
       'a fault that is timed to the millisecond',
-      `${read('core/design/fixtures/search/fencing.js')}at('20ms', () => fault.pause('Ana', '16s')); runUntil('20s');`,
+      `${read('core/authoring/design/fixtures/search/fencing.js')}at('20ms', () => fault.pause('Ana', '16s')); runUntil('20s');`,
       1,
       /granted, token \d+\n.*Ana: Frozen/,
     ],

@@ -1,8 +1,8 @@
 /** `zootrope run DESIGN.js --on HOST`. The cases run one after the other, each under a chroot of its own. */
-import { inWholeTrace } from '../../design/real/design-trace.ts';
-import type { RealPlan } from '../../design/real/real-plan.ts';
-import { unobservedIn } from '../../facts/observed.ts';
-import { isComplete } from '../../facts/steps.ts';
+import { inWholeTrace } from '../../authoring/design/real/design-trace.ts';
+import type { RealPlan } from '../../authoring/design/real/real-plan.ts';
+import { unobservedIn } from '../../analysis/facts/observed.ts';
+import { isComplete } from '../../analysis/facts/steps.ts';
 import { formatLongDuration } from '../../text/duration.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { newestTraceVersion, type Trace, type TraceHeader, type TraceRecord } from '../../trace/record.ts';

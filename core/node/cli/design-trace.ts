@@ -1,5 +1,5 @@
 /** The trace of a design's real run, for `run`, `check` and `figure`. */
-import { ProgramError } from '../../sandbox/program-error.ts';
+import { ProgramError } from '../../authoring/sandbox/program-error.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { DesignReport } from '../design/design-report.ts';

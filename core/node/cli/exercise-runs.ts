@@ -14,12 +14,12 @@ import {
   type ExerciseRun,
   type LoadedProgram,
 } from '../../../lessons/kit/exercise/play.ts';
-import type { Check } from '../../check/verdict.ts';
-import { effectsIn, isComplete, stepsOf } from '../../facts/steps.ts';
+import type { Check } from '../../analysis/check/verdict.ts';
+import { effectsIn, isComplete, stepsOf } from '../../analysis/facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { programSessionMs, type RunTurn } from '../../machines/program/protocol.ts';
-import { usesLaterFeatures } from '../../sandbox/later-features.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import { usesLaterFeatures } from '../../authoring/sandbox/later-features.ts';
+import type { Scenario } from '../../simulator/scenario/scenario.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import type { TraceHeader } from '../../trace/record.ts';
 import { runLive, type LiveRun } from '../live/run-live.ts';

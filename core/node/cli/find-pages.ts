@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, extname, join, sep } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { resemblesDesign } from '../../fence/design-spec.ts';
+import { resemblesDesign } from '../../embedding/fence/design-spec.ts';
 import { decodeText } from '../../text/decode.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';

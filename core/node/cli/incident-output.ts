@@ -1,16 +1,16 @@
 /** What `zootrope open` writes besides its report: the HTML page, the SVG and the JSON. */
 import { lessons } from '../../../lessons/index.ts';
 import { escaped } from '../../text/escaped.ts';
-import { clockNotes, doubtsOf, asidesOf, sessionsInvolved } from '../../incident/report.ts';
-import { drawIncident } from '../../incident/drawing.ts';
-import type { Incident } from '../../incident/incident.ts';
-import { incidentSvg } from '../../incident/picture.ts';
-import type { TimeRange, Ephemeral } from '../../incident/ephemeral.ts';
-import type { ServerHistory } from '../../incident/read-history.ts';
-import type { Headline } from '../../incident/wording.ts';
-import type { NamedIncident } from '../../incident/explain.ts';
+import { clockNotes, doubtsOf, asidesOf, sessionsInvolved } from '../../incidents/report.ts';
+import { drawIncident } from '../../incidents/drawing.ts';
+import type { Incident } from '../../incidents/incident.ts';
+import { incidentSvg } from '../../incidents/picture.ts';
+import type { TimeRange, Ephemeral } from '../../incidents/ephemeral.ts';
+import type { ServerHistory } from '../../incidents/read-history.ts';
+import type { Headline } from '../../incidents/wording.ts';
+import type { NamedIncident } from '../../incidents/explain.ts';
 import { figurePage } from './figure-page.ts';
-import { waitingIn } from '../../incident/no-loss-headline.ts';
+import { waitingIn } from '../../incidents/no-loss-headline.ts';
 
 /** @returns the page to attach to a report: a sentence, the figure, and what happened. */
 export function incidentPage(

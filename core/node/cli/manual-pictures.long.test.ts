@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { designSequence } from '../../design/diagram/design-sequence.ts';
-import { designOf } from '../../design/fixtures/design-of.ts';
-import { searchOf } from '../../design/fixtures/search-of.ts';
+import { designSequence } from '../../authoring/design/diagram/design-sequence.ts';
+import { designOf } from '../../authoring/design/fixtures/design-of.ts';
+import { searchOf } from '../../authoring/design/fixtures/search-of.ts';
 import { renderSequence } from './render-sequence.ts';
 
 const docs = join(import.meta.dirname, '../../../docs');

@@ -2,7 +2,7 @@ import { fstatSync, readdirSync, statSync, type BigIntStats } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileLines } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
-import { machineFile } from '../../fence/machine-file.ts';
+import { machineFile } from '../../embedding/fence/machine-file.ts';
 import type { Options } from './options.ts';
 
 /** What a command may read. */

@@ -2,9 +2,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { Claim } from '../../../lessons/kit/model.ts';
 import { choicesOf, play } from '../../../lessons/kit/run.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
-import { beliefsApart } from '../../check/mutual-exclusion.ts';
-import { story } from '../../check/fixtures/story.ts';
-import { type Check, reached } from '../../check/verdict.ts';
+import { beliefsApart } from '../../analysis/check/mutual-exclusion.ts';
+import { story } from '../../analysis/check/fixtures/story.ts';
+import { type Check, reached } from '../../analysis/check/verdict.ts';
 import { report } from './report.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,11 +1,11 @@
 /** Repeats a text's run with another seed or another phase of the server's tick, to see whether its verdict depends on them. */
-import { runParsed, type Simulate, type TextRun } from '../../language/index.ts';
-import { verdictOf } from '../../language/judge/verdict.ts';
-import type { LineWarning } from '../../language/parse/script.ts';
-import { tickOf } from '../../language/parse/settings.ts';
-import { simulate } from '../../sim/simulate.ts';
+import { runParsed, type Simulate, type TextRun } from '../../authoring/language/index.ts';
+import { verdictOf } from '../../authoring/language/judge/verdict.ts';
+import type { LineWarning } from '../../authoring/language/parse/script.ts';
+import { tickOf } from '../../authoring/language/parse/settings.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { counted } from '../../text/count.ts';
-import { otherSeeds } from '../../fence/prove.ts';
+import { otherSeeds } from '../../embedding/fence/prove.ts';
 import { collectGarbage } from './collect-garbage.ts';
 
 /** Including the first run. */

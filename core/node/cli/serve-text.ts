@@ -1,6 +1,6 @@
 /** `zootrope serve FILE.txt`. Loaded lazily, because an ensemble doesn't need the language. */
 import { readSeed } from '../../../lessons/kit/choose.ts';
-import { CallsTextError } from '../../language/own-code/parse-calls.ts';
+import { CallsTextError } from '../../authoring/language/own-code/parse-calls.ts';
 import type { TestService, TestServiceOptions } from '../calls/service/test-service.ts';
 import { isLostAs } from '../calls/virtual/options.ts';
 import { failsOrWarns, startService } from '../calls/start-service.ts';

@@ -1,6 +1,6 @@
-import type { Simulate } from '../../language/index.ts';
+import type { Simulate } from '../../authoring/language/index.ts';
 import { formatCount } from '../../text/count.ts';
-import { simulateInParts } from '../../sim/simulate.ts';
+import { simulateInParts } from '../../simulator/sim/simulate.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { Progress } from './progress.ts';
 

@@ -6,11 +6,11 @@ import { editingRelay, errorReply } from '../../../e2e/servers/editing-relay.ts'
 import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
-import type { Comparison } from '../../check/comparison.ts';
-import { stepsOn } from '../../facts/steps.ts';
-import { splitSettings } from '../../fence/figure-spec.ts';
-import { parse } from '../../language/index.ts';
-import { judgeRealRun } from '../../language/real-run.ts';
+import type { Comparison } from '../../analysis/check/comparison.ts';
+import { stepsOn } from '../../analysis/facts/steps.ts';
+import { splitSettings } from '../../embedding/fence/figure-spec.ts';
+import { parse } from '../../authoring/language/index.ts';
+import { judgeRealRun } from '../../authoring/language/real-run.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { errors } from '../../zk/errors.ts';
 import { opCodes } from '../../zk/wire-codes.ts';

@@ -1,13 +1,13 @@
 /** `zootrope run TEXT.txt --on HOST` */
-import type { Comparison } from '../../check/comparison.ts';
-import { compareTextRuns } from '../../language/compare-runs.ts';
-import { canInject, classifyTarget, describeRefusal } from '../../scenario/faults.ts';
+import type { Comparison } from '../../analysis/check/comparison.ts';
+import { compareTextRuns } from '../../authoring/language/compare-runs.ts';
+import { canInject, classifyTarget, describeRefusal } from '../../simulator/scenario/faults.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import type { TextLocation } from '../docs/report.ts';
-import { proofOf, type Proof } from '../../fence/prove.ts';
-import { sessionTimeoutOf } from '../../language/parse/settings.ts';
-import { judgeRealRun } from '../../language/real-run.ts';
-import type { TextRun } from '../../language/index.ts';
+import { proofOf, type Proof } from '../../embedding/fence/prove.ts';
+import { sessionTimeoutOf } from '../../authoring/language/parse/settings.ts';
+import { judgeRealRun } from '../../authoring/language/real-run.ts';
+import type { TextRun } from '../../authoring/language/index.ts';
 import { planText, playText } from '../live/play-text.ts';
 import { readOnOption } from '../wire/servers.ts';
 import { onEnsemble } from './on-ensemble.ts';

@@ -1,8 +1,8 @@
-import type { Comparison } from '../../check/comparison.ts';
-import type { Design, DesignDiagnostic, DesignFinding } from '../../design/design.ts';
-import type { DesignLog } from '../../design/logs-of.ts';
-import type { DesignCounterexample, DesignSearch } from '../../design/search/search-design.ts';
-import type { Sequence } from '../../frame/sequence/sequence.ts';
+import type { Comparison } from '../../analysis/check/comparison.ts';
+import type { Design, DesignDiagnostic, DesignFinding } from '../../authoring/design/design.ts';
+import type { DesignLog } from '../../authoring/design/logs-of.ts';
+import type { DesignCounterexample, DesignSearch } from '../../authoring/design/search/search-design.ts';
+import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
 import type { DesignClaim, DesignSetup } from '../../machines/program/design-protocol.ts';
 import type { ProgramEvent } from '../../machines/program/protocol.ts';
 import type { Trace } from '../../trace/record.ts';

@@ -1,12 +1,12 @@
 /** Runs one case of a design on the wall clock. Its sessions are real, and its code stays in the sandbox's thread. */
-import { designActors } from '../../design/actors.ts';
-import { scenarioOf } from '../../design/design-scenario.ts';
-import { withOneServer } from '../../design/real/design-trace.ts';
-import { FaultScheduler } from '../../design/real/fault-scheduler.ts';
-import type { RealPlan } from '../../design/real/real-plan.ts';
-import { RunMonitor } from '../../design/real/run-monitor.ts';
+import { designActors } from '../../authoring/design/actors.ts';
+import { scenarioOf } from '../../authoring/design/design-scenario.ts';
+import { withOneServer } from '../../authoring/design/real/design-trace.ts';
+import { FaultScheduler } from '../../authoring/design/real/fault-scheduler.ts';
+import type { RealPlan } from '../../authoring/design/real/real-plan.ts';
+import { RunMonitor } from '../../authoring/design/real/run-monitor.ts';
 import { preludeMs, zookeeperId } from '../../machines/program/design-protocol.ts';
-import { cutOff } from '../../scenario/faults.ts';
+import { cutOff } from '../../simulator/scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
 import { runLive, type LiveRun } from '../live/run-live.ts';
 import { turnsInThread } from './run-in-thread.ts';

@@ -1,6 +1,6 @@
-import type { CaseRun, Design } from '../../design/design.ts';
-import { designSequence } from '../../design/diagram/design-sequence.ts';
-import { logsOf } from '../../design/logs-of.ts';
+import type { CaseRun, Design } from '../../authoring/design/design.ts';
+import { designSequence } from '../../authoring/design/diagram/design-sequence.ts';
+import { logsOf } from '../../authoring/design/logs-of.ts';
 import type { DesignClaim } from '../../machines/program/design-protocol.ts';
 import type { DesignReport } from './design-report.ts';
 

@@ -2,12 +2,12 @@
  * Designs run in a thread, which the first one starts. Opening QuickJS is asynchronous while markdown-it isn't, and QuickJS can't
  * interrupt a loop inside one of its built-in functions.
  */
-import type { DesignDiagnostic } from '../../design/design.ts';
-import type { AlteredTrace } from '../../design/real/judge-real-design.ts';
-import type { RealPlan } from '../../design/real/real-plan.ts';
+import type { DesignDiagnostic } from '../../authoring/design/design.ts';
+import type { AlteredTrace } from '../../authoring/design/real/judge-real-design.ts';
+import type { RealPlan } from '../../authoring/design/real/real-plan.ts';
 import type { ParticipantEffect, RunDesignTurn } from '../../machines/program/design-protocol.ts';
 import type { ProcessHistory } from '../../machines/program/protocol.ts';
-import { ProgramError } from '../../sandbox/program-error.ts';
+import { ProgramError } from '../../authoring/sandbox/program-error.ts';
 import type { Trace } from '../../trace/record.ts';
 import { blockingThread } from '../wire/blocking-thread.ts';
 import { startThread } from '../wire/chunks.ts';

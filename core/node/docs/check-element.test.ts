@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkElement } from './check-element.ts';
 import { scanPage } from './elements.ts';
-import { readElement } from '../../fence/read-spec.ts';
+import { readElement } from '../../embedding/fence/read-spec.ts';
 
 function check(attributes: string, content = '') {
   const [element] = scanPage(`<zootrope-figure ${attributes}>${content}</zootrope-figure>`, 'html').elements;

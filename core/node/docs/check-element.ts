@@ -15,15 +15,15 @@ import { unknownLesson } from '../../../lessons/kit/element/unknown-lesson.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import { baseline, variantOf } from '../../../lessons/kit/model.ts';
 import { primers } from '../../../lessons/primers.ts';
-import { diagnosticAt } from '../../language/parse/diagnostic.ts';
-import { primerNamed } from '../../fence/primer-runs.ts';
+import { diagnosticAt } from '../../authoring/language/parse/diagnostic.ts';
+import { primerNamed } from '../../embedding/fence/primer-runs.ts';
 import { catalog, readFigureText, storyBeats } from '../views/package-data.ts';
-import { parseText } from '../../language/parse/parse-text.ts';
-import type { LineWarning } from '../../language/parse/script.ts';
+import { parseText } from '../../authoring/language/parse/parse-text.ts';
+import type { LineWarning } from '../../authoring/language/parse/script.ts';
 import { checkFigure } from './check-figure.ts';
 import type { PageElement } from './elements.ts';
-import { readElement } from '../../fence/read-spec.ts';
-import { type Proof, prove, type ProveOptions } from '../../fence/prove.ts';
+import { readElement } from '../../embedding/fence/read-spec.ts';
+import { type Proof, prove, type ProveOptions } from '../../embedding/fence/prove.ts';
 import { unknownAttributes } from './unknown-attributes.ts';
 
 export interface CheckedElement {

@@ -1,14 +1,14 @@
-import { checkText, provenRun, textCaption, withoutRun } from '../../fence/check-text.ts';
-import { readEndingSettings } from '../../fence/ending-settings.ts';
-import { captionFrom, type FenceSpec, SettingError } from '../../fence/figure-spec.ts';
-import { figureView, ownMachineOf } from '../../fence/figure-view.ts';
-import type { MachineFile } from '../../fence/machine-file.ts';
-import { type NamedLesson, playLesson, withPrimerSettings } from '../../fence/named-lesson.ts';
-import type { Proof, ProveOptions } from '../../fence/prove.ts';
-import type { ResolvedRun } from '../../fence/resolved-run.ts';
-import type { PlacedDiagram } from '../../frame/chart/diagram.ts';
-import type { Theme } from '../../frame/figure/paint.ts';
-import { diagnosticAt } from '../../language/parse/diagnostic.ts';
+import { checkText, provenRun, textCaption, withoutRun } from '../../embedding/fence/check-text.ts';
+import { readEndingSettings } from '../../embedding/fence/ending-settings.ts';
+import { captionFrom, type FenceSpec, SettingError } from '../../embedding/fence/figure-spec.ts';
+import { figureView, ownMachineOf } from '../../embedding/fence/figure-view.ts';
+import type { MachineFile } from '../../embedding/fence/machine-file.ts';
+import { type NamedLesson, playLesson, withPrimerSettings } from '../../embedding/fence/named-lesson.ts';
+import type { Proof, ProveOptions } from '../../embedding/fence/prove.ts';
+import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
+import type { PlacedDiagram } from '../../pictures/frame/chart/diagram.ts';
+import type { Theme } from '../../pictures/frame/figure/paint.ts';
+import { diagnosticAt } from '../../authoring/language/parse/diagnostic.ts';
 import { catalog, lessonIds } from '../views/package-data.ts';
 import { staticEnding, staticView, type StaticView } from '../views/static-view.ts';
 

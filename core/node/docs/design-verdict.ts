@@ -1,5 +1,5 @@
 /** What report.ts does for a text, for a design. */
-import type { DesignDiagnostic } from '../../design/design.ts';
+import type { DesignDiagnostic } from '../../authoring/design/design.ts';
 import type { DesignReport } from '../design/design-report.ts';
 import { markOf, printWarnings, type TextLocation } from './report.ts';
 

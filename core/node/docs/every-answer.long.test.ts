@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { fencesIn } from './fences.ts';
-import { readFence } from '../../fence/read-spec.ts';
-import { prove } from '../../fence/prove.ts';
+import { readFence } from '../../embedding/fence/read-spec.ts';
+import { prove } from '../../embedding/fence/prove.ts';
 
 const docs = new URL('../../../docs/', import.meta.url);
 const inDocs = readdirSync(docs)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkFigure } from './check-figure.ts';
 import { falseNumber } from './false-number.ts';
-import { readFence } from '../../fence/read-spec.ts';
+import { readFence } from '../../embedding/fence/read-spec.ts';
 import { quantitiesIn } from './quantities.ts';
 
 const paused = (seconds: number) =>

@@ -3,7 +3,7 @@
  * Limitation: it doesn't understand the words, so in a reworded verdict a true number may be attached to the wrong event.
  */
 import { checkFigure, type CheckedFigure } from './check-figure.ts';
-import type { FenceSpec } from '../../fence/figure-spec.ts';
+import type { FenceSpec } from '../../embedding/fence/figure-spec.ts';
 import { quantitiesIn, type Quantity } from './quantities.ts';
 
 /** How far “about 20 s” may be from the truth, and the most that rounding may hide: 42 s is not “1 min”. */

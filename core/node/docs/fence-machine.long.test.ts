@@ -11,7 +11,7 @@ import remark from '../remark.ts';
 import satteri from '../satteri.ts';
 import { packageFile } from '../wire/version.ts';
 import { checkFigure } from './check-figure.ts';
-import { readFence } from '../../fence/read-spec.ts';
+import { readFence } from '../../embedding/fence/read-spec.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-')));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,5 +1,5 @@
 /** Reads the times and counts in English prose, whether they are in digits or in words. */
-import { isNumber, sourceText, tokenize, type Token } from '../../language/parse/tokens.ts';
+import { isNumber, sourceText, tokenize, type Token } from '../../authoring/language/parse/tokens.ts';
 import { dayMs } from '../../text/duration.ts';
 
 export interface Quantity {

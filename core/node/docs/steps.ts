@@ -1,5 +1,5 @@
 import { deflateSync } from 'node:zlib';
-import { element, type Element } from '../../frame/figure/svg.ts';
+import { element, type Element } from '../../pictures/frame/figure/svg.ts';
 import type { StaticView } from '../views/index.ts';
 import { stepperScript } from './stepper-script.ts';
 
@@ -19,7 +19,7 @@ const fenceLimits = { maxStops: 80, maxPackedLength: 64_000 };
 
 /**
  * @param withSteps false for the first drawing alone.
- * @returns the first drawing, with the other steps compressed in an attribute for core/stepper/main.ts.
+ * @returns the first drawing, with the other steps compressed in an attribute for core/embedding/stepper/main.ts.
  */
 export function steppable(
   view: StaticView,

@@ -1,9 +1,9 @@
 import { fstatSync } from 'node:fs';
 import { settingIn } from '../../../lessons/kit/element/settings.ts';
-import { resemblesDesign } from '../../fence/design-spec.ts';
-import { readFence } from '../../fence/read-spec.ts';
-import { prepareFor } from '../../language/index.ts';
-import { parseText } from '../../language/parse/parse-text.ts';
+import { resemblesDesign } from '../../embedding/fence/design-spec.ts';
+import { readFence } from '../../embedding/fence/read-spec.ts';
+import { prepareFor } from '../../authoring/language/index.ts';
+import { parseText } from '../../authoring/language/parse/parse-text.ts';
 import { isHeader } from '../../trace/ndjson.ts';
 import { checkSize, fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';

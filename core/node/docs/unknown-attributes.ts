@@ -1,5 +1,5 @@
 import { attributeNames } from '../../../lessons/kit/element/settings.ts';
-import { meantSetting } from '../../fence/figure-spec.ts';
+import { meantSetting } from '../../embedding/fence/figure-spec.ts';
 
 /** HTML's global attributes, `alt`, those that frameworks add, and `moving`, which earlier releases had. */
 const harmless = new Set(

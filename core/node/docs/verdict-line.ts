@@ -1,11 +1,11 @@
-import { verdictOf, type Verdict } from '../../language/judge/verdict.ts';
+import { verdictOf, type Verdict } from '../../authoring/language/judge/verdict.ts';
 import type { CheckedFigure } from './check-figure.ts';
 import type { DesignReport } from '../design/design-report.ts';
 import { claimText, designStatus, untestedIn } from './design-verdict.ts';
 import { printable } from '../../text/printable.ts';
 import { falseNumber, wordingOf } from './false-number.ts';
 import type { Fence } from './fences.ts';
-import { readFence } from '../../fence/read-spec.ts';
+import { readFence } from '../../embedding/fence/read-spec.ts';
 import { decodeEntities } from './markdown.ts';
 import { exitStatus } from './report.ts';
 

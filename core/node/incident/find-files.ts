@@ -1,6 +1,6 @@
 import { accessSync, closeSync, constants, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { StoredFile } from '../../archive/stored-file.ts';
+import type { StoredFile } from '../../incidents/archive/stored-file.ts';
 import { UsageError } from '../../text/usage-error.ts';
 
 /** Enough for `INCIDENT/DAY/SERVER/dataDir/version-2` in a folder of copies. */

@@ -1,7 +1,7 @@
 /** Reads the current holders and waiters of a lock from a running ensemble, for `zootrope who`. */
-import { EphemeralTracker } from '../../incident/ephemeral-tracker.ts';
-import { type Incident, incidentsIn } from '../../incident/incident.ts';
-import { isCuratorReader } from '../../incident/znode-paths.ts';
+import { EphemeralTracker } from '../../incidents/ephemeral-tracker.ts';
+import { type Incident, incidentsIn } from '../../incidents/incident.ts';
+import { isCuratorReader } from '../../incidents/znode-paths.ts';
 import type { SnapshotState } from '../../zk/disk/snapshot-file.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
 import type { Stat, ZooKeeper } from '../client.ts';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { EntryStore } from '../../archive/stored-file.ts';
+import type { EntryStore } from '../../incidents/archive/stored-file.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { chunksOf } from './find-files.ts';
 

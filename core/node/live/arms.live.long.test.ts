@@ -8,7 +8,7 @@ import { lessons } from '../../../lessons/index.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { headerOf, scenarioOf, verdicts, type Choices } from '../../../lessons/kit/run.ts';
 import { replay } from '../../kernel/replay.ts';
-import { simulate } from '../../sim/simulate.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import { readTrace, writeTrace } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { checkReachable } from '../wire/reach.ts';

@@ -10,9 +10,9 @@ import { startEnsemble, type Member, type RunningEnsemble } from '../../../e2e/s
 import { describeArms } from '../../../e2e/suite/describe-arms.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { asks, header, sessions, toldBy } from '../../machines/fixtures/sessions.ts';
-import type { Fault } from '../../scenario/faults.ts';
-import type { Cue, Scenario } from '../../scenario/scenario.ts';
-import { simulate } from '../../sim/simulate.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { Cue, Scenario } from '../../simulator/scenario/scenario.ts';
+import { simulate } from '../../simulator/sim/simulate.ts';
 import type { Trace, Typed } from '../../trace/record.ts';
 import type { Request } from '../../zk/messages.ts';
 import { runLive } from './run-live.ts';

@@ -5,8 +5,8 @@ import { needs } from '../../../e2e/suite/needs.ts';
 import { choose } from '../../../lessons/kit/choose.ts';
 import lesson from '../../../lessons/dead-holder/lesson.ts';
 import { headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
-import { handedOn } from '../../check/handed-on.ts';
-import { stepsOf } from '../../facts/steps.ts';
+import { handedOn } from '../../analysis/check/handed-on.ts';
+import { stepsOf } from '../../analysis/facts/steps.ts';
 import { readConnectString } from '../wire/servers.ts';
 import { runLive } from './run-live.ts';
 

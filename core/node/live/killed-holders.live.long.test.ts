@@ -1,7 +1,7 @@
 /**
  * Processes that hold locks are killed, many at staggered instants, and their locks go to those who wait: how long that
  * takes with Apache ZooKeeper, and with the embedded server. The same many times in virtual time, held against what was
- * measured elsewhere: core/sim/killed-holders.test.ts.
+ * measured elsewhere: core/simulator/sim/killed-holders.test.ts.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +14,7 @@ import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { describeArms } from '../../../e2e/suite/describe-arms.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { header } from '../../machines/fixtures/sessions.ts';
-import { contenders, handOvers } from '../../sim/fixtures/contenders.ts';
+import { contenders, handOvers } from '../../simulator/sim/fixtures/contenders.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { clock } from '../wire/clock.ts';
 import { runLive } from './run-live.ts';

@@ -1,4 +1,4 @@
-import type { Fault } from '../../scenario/faults.ts';
+import type { Fault } from '../../simulator/scenario/faults.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 
 /**

@@ -1,9 +1,9 @@
 /** Turns what the observer sees into records. ZooKeeper announces no expiry, so one is inferred when an ephemeral znode goes unasked. */
-import { affectedBy, faultEndMs, faultRecordsOf } from '../../facts/faults.ts';
-import { sessionsOf } from '../../facts/sessions.ts';
-import { recordsOfKind } from '../../facts/steps.ts';
-import { isServer } from '../../scenario/faults.ts';
-import { startOf } from '../../sim/replica/znode-record.ts';
+import { affectedBy, faultEndMs, faultRecordsOf } from '../../analysis/facts/faults.ts';
+import { sessionsOf } from '../../analysis/facts/sessions.ts';
+import { recordsOfKind } from '../../analysis/facts/steps.ts';
+import { isServer } from '../../simulator/scenario/faults.ts';
+import { startOf } from '../../simulator/sim/replica/znode-record.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Draft, SendRecord, Trace } from '../../trace/record.ts';
 import { noSession, type Request, type Stat } from '../../zk/messages.ts';

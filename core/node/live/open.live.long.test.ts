@@ -7,7 +7,7 @@ import { inTime } from '../../../e2e/servers/in-time.ts';
 import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
-import { entered } from '../../facts/steps.ts';
+import { entered } from '../../analysis/facts/steps.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 import type { Trace } from '../../trace/record.ts';
 

@@ -1,16 +1,16 @@
 /** Plays a text on a real ensemble: injects each fault when its event happens, and ends the run when the story is over. */
-import { isEvidence } from '../../facts/steps.ts';
-import type { RunView } from '../../frame/figure/run.ts';
-import type { Setup } from '../../language/build/setup.ts';
-import { atWork, holdersOf, timesOf } from '../../language/judge/event-times.ts';
-import { nextFault, type TimedFault } from '../../language/judge/next-fault.ts';
-import { limits } from '../../language/parse/limits.ts';
-import type { ScheduledFault, Script } from '../../language/parse/script.ts';
-import { cutOf, isQuiet, runIn, scenarioOf, timedFaultsOf } from '../../language/play.ts';
-import { realPlanOf, realSetupOf } from '../../language/real-run.ts';
-import type { TextRun } from '../../language/run.ts';
-import { timeNeeded } from '../../language/unjudged-run.ts';
-import type { Schedule } from '../../scenario/scenario.ts';
+import { isEvidence } from '../../analysis/facts/steps.ts';
+import type { RunView } from '../../pictures/frame/figure/run.ts';
+import type { Setup } from '../../authoring/language/build/setup.ts';
+import { atWork, holdersOf, timesOf } from '../../authoring/language/judge/event-times.ts';
+import { nextFault, type TimedFault } from '../../authoring/language/judge/next-fault.ts';
+import { limits } from '../../authoring/language/parse/limits.ts';
+import type { ScheduledFault, Script } from '../../authoring/language/parse/script.ts';
+import { cutOf, isQuiet, runIn, scenarioOf, timedFaultsOf } from '../../authoring/language/play.ts';
+import { realPlanOf, realSetupOf } from '../../authoring/language/real-run.ts';
+import type { TextRun } from '../../authoring/language/run.ts';
+import { timeNeeded } from '../../authoring/language/unjudged-run.ts';
+import type { Schedule } from '../../simulator/scenario/scenario.ts';
 import type { Trace } from '../../trace/record.ts';
 import { runLive, type LiveRun, type Steering } from './run-live.ts';
 

@@ -1,12 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
-import type { Diagram, PlacedDiagram } from '../../frame/chart/diagram.ts';
+import type { Diagram, PlacedDiagram } from '../../pictures/frame/chart/diagram.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { writeErr } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { chunk, hasOwnFlags, startThread } from '../wire/chunks.ts';
 import { blockingThread } from '../wire/blocking-thread.ts';
-import { isJson } from '../../fence/machine-file.ts';
+import { isJson } from '../../embedding/fence/machine-file.ts';
 import type { LoadRequest, LoadResult } from './read-machine.ts';
 
 type MachineSource = Omit<LoadRequest, 'withLayout'>;

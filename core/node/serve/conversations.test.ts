@@ -1,8 +1,8 @@
 /** The tables once more, over TCP: what the embedded server puts on a socket is what Apache ZooKeeper does. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { converse } from '../../sim/fixtures/converse.ts';
-import { dialTcp } from '../../sim/fixtures/dial-tcp.ts';
-import { requestTable } from '../../sim/fixtures/request-table.ts';
+import { converse } from '../../simulator/sim/fixtures/converse.ts';
+import { dialTcp } from '../../simulator/sim/fixtures/dial-tcp.ts';
+import { requestTable } from '../../simulator/sim/fixtures/request-table.ts';
 import { serve, type Serving } from './serve.ts';
 
 describe.each([1, 3] as const)('%d served', (servers) => {

@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/group-by.ts';
-import { defaultSettings } from '../../sim/ensemble.ts';
-import type { ServerStatus } from '../../sim/quorum/status.ts';
+import { defaultSettings } from '../../simulator/sim/ensemble.ts';
+import type { ServerStatus } from '../../simulator/sim/quorum/status.ts';
 import { type ConnectionStats, averageMs, reset, type TrafficCounters } from './connection-stats.ts';
 import type { Op } from '../../zk/messages.ts';
 

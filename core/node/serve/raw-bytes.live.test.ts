@@ -5,7 +5,7 @@ import { converse, type Conversation } from '../../../e2e/servers/converse.ts';
 import { describeArms } from '../../../e2e/suite/describe-arms.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { fromBase64, toBase64 } from '../../zk/base64.ts';
-import { sessionPassword } from '../../sim/server/session-ids.ts';
+import { sessionPassword } from '../../simulator/sim/server/session-ids.ts';
 import { encodeClientMessage } from '../../zk/encode.ts';
 import { maxFrameBytes } from '../../zk/frames.ts';
 import { decodeConnectResponse } from '../../zk/handshake.ts';

@@ -1,4 +1,4 @@
-import type { EnsembleEnvironment } from '../../sim/ensemble.ts';
+import type { EnsembleEnvironment } from '../../simulator/sim/ensemble.ts';
 import { hostPort } from '../wire/servers.ts';
 import { PortError } from '../wire/port-error.ts';
 import { clientNetwork, type ClientNetwork, type NetworkObserver } from './client-network.ts';

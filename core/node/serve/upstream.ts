@@ -1,6 +1,6 @@
 /** Puts the network of `serve`, with its faults, in front of a real ensemble. Bytes pass through unchanged. */
 import type { Socket } from 'node:net';
-import { isServer, serverNames, type FaultKind } from '../../scenario/faults.ts';
+import { isServer, serverNames, type FaultKind } from '../../simulator/scenario/faults.ts';
 import { decodeRequest } from '../../zk/decode.ts';
 import { decodeConnectRequest, decodeConnectResponse } from '../../zk/handshake.ts';
 import { JuteReader } from '../../zk/jute-reader.ts';

@@ -1,7 +1,7 @@
-import type { EnsembleSettings } from '../../scenario/scenario.ts';
-import { ensemble, type EnsembleOutput, type EnsembleEnvironment } from '../../sim/ensemble.ts';
-import { processes } from '../../sim/processes.ts';
-import type { ServerStatus } from '../../sim/quorum/status.ts';
+import type { EnsembleSettings } from '../../simulator/scenario/scenario.ts';
+import { ensemble, type EnsembleOutput, type EnsembleEnvironment } from '../../simulator/sim/ensemble.ts';
+import { processes } from '../../simulator/sim/processes.ts';
+import type { ServerStatus } from '../../simulator/sim/quorum/status.ts';
 import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
 import { alarm, clock, type Clock } from '../wire/clock.ts';
 

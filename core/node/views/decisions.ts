@@ -1,7 +1,7 @@
 import { choose, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { faultTargets, type Model } from '../../../lessons/kit/model.ts';
-import { decisionsInSentence } from '../../language/parse/convert-faults.ts';
-import { isServer, serverNames } from '../../scenario/faults.ts';
+import { decisionsInSentence } from '../../authoring/language/parse/convert-faults.ts';
+import { isServer, serverNames } from '../../simulator/scenario/faults.ts';
 import { asUsage } from '../../text/usage-error.ts';
 
 /**

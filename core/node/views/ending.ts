@@ -4,9 +4,9 @@ import { restingAt } from '../../../lessons/kit/source/finished/still.ts';
 import { takeOf } from '../../../lessons/kit/source/finished/take.ts';
 import { gradeMarks } from '../../../lessons/kit/story/grade-marks.ts';
 import { endingOf } from '../../../lessons/kit/story/story-of.ts';
-import { painterOf } from '../../drawings/painters.ts';
-import { type ProofFrame, proofFramesDrawing } from '../../frame/views/proof-frames.ts';
-import type { EndingInput } from '../../views/ending.ts';
+import { painterOf } from '../../pictures/drawings/painters.ts';
+import { type ProofFrame, proofFramesDrawing } from '../../pictures/frame/views/proof-frames.ts';
+import type { EndingInput } from '../../pictures/views/ending.ts';
 
 /** Plays the runs with which a lesson ends, and draws each at its proof frame. @param story the text of its `story.md`. */
 export function drawEnding(lesson: Lesson, story: string, simulate: StorySimulator = simulatorOf(lesson)): EndingInput {

@@ -1,19 +1,19 @@
-import { isRealRun } from '../../fence/label-real.ts';
-import { askedTime } from '../../fence/read-at.ts';
-import type { ResolvedRun } from '../../fence/resolved-run.ts';
-import { readView, type ViewRequest } from '../../fence/view-request.ts';
-import { apiName, type ChartGraph } from '../../frame/chart/chart.ts';
-import type { Diagram } from '../../frame/chart/diagram.ts';
-import { overviewOf } from '../../frame/chart/flat-overview.ts';
-import { sceneOf, wordedFor } from '../../frame/chart/scene.ts';
-import { mermaidSequence } from '../../frame/sequence/mermaid-sequence.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
-import { mermaidDiagram } from '../../frame/views/mermaid-diagram.ts';
-import { askedPosition } from '../../frame/views/stops.ts';
+import { isRealRun } from '../../embedding/fence/label-real.ts';
+import { askedTime } from '../../embedding/fence/read-at.ts';
+import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
+import { readView, type ViewRequest } from '../../embedding/fence/view-request.ts';
+import { apiName, type ChartGraph } from '../../pictures/frame/chart/chart.ts';
+import type { Diagram } from '../../pictures/frame/chart/diagram.ts';
+import { overviewOf } from '../../pictures/frame/chart/flat-overview.ts';
+import { sceneOf, wordedFor } from '../../pictures/frame/chart/scene.ts';
+import { mermaidSequence } from '../../pictures/frame/sequence/mermaid-sequence.ts';
+import type { Stage } from '../../pictures/frame/stage/stage.ts';
+import { mermaidDiagram } from '../../pictures/frame/views/mermaid-diagram.ts';
+import { askedPosition } from '../../pictures/frame/views/stops.ts';
 import { formatList } from '../../text/sentence.ts';
 import { UsageError } from '../../text/usage-error.ts';
-import { excerptAround } from '../../views/messages.ts';
-import { chooseMachine } from '../../views/statechart.ts';
+import { excerptAround } from '../../pictures/views/messages.ts';
+import { chooseMachine } from '../../pictures/views/statechart.ts';
 import { findChart } from './package-data.ts';
 
 /** @returns the run's sequence diagram, or the machine's state diagram. @throws {UsageError} */

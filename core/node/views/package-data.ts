@@ -11,9 +11,9 @@ import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
 import { type LiveBeat, liveStoryOf } from '../../../lessons/kit/story/live-beats.ts';
 import { primerModels } from '../../../lessons/primer-models.ts';
 import { primers } from '../../../lessons/primers.ts';
-import type { Catalog } from '../../fence/catalog.ts';
-import { unknownMachine } from '../../fence/view-request.ts';
-import type { StaticChart } from '../../frame/chart/chart.ts';
+import type { Catalog } from '../../embedding/fence/catalog.ts';
+import { unknownMachine } from '../../embedding/fence/view-request.ts';
+import type { StaticChart } from '../../pictures/frame/chart/chart.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 

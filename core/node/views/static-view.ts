@@ -1,28 +1,28 @@
-import { builderOf } from '../../drawings/builders.ts';
-import { painterOf } from '../../drawings/painters.ts';
-import { askedDesignTime, askedTime } from '../../fence/read-at.ts';
-import type { ResolvedRun } from '../../fence/resolved-run.ts';
-import { machineAlone, readView, type ViewRequest } from '../../fence/view-request.ts';
-import { machineTitle } from '../../frame/chart/words.ts';
+import { builderOf } from '../../pictures/drawings/builders.ts';
+import { painterOf } from '../../pictures/drawings/painters.ts';
+import { askedDesignTime, askedTime } from '../../embedding/fence/read-at.ts';
+import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
+import { machineAlone, readView, type ViewRequest } from '../../embedding/fence/view-request.ts';
+import { machineTitle } from '../../pictures/frame/chart/words.ts';
 import {
   type DrawingSize,
   type InPageOptions,
   svgFile,
   svgInPage,
   timelineDrawing,
-} from '../../frame/figure/in-page.ts';
-import type { Element } from '../../frame/figure/svg.ts';
-import type { Sequence } from '../../frame/sequence/sequence.ts';
+} from '../../pictures/frame/figure/in-page.ts';
+import type { Element } from '../../pictures/frame/figure/svg.ts';
+import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
 import { formatList } from '../../text/sentence.ts';
-import { withFootnote } from '../../frame/views/footnote.ts';
-import type { ReadyView, RunViewName, ViewSteps } from '../../frame/views/view.ts';
-import { showEnding } from '../../views/ending.ts';
-import { showMachine } from '../../views/machine.ts';
-import { showMessages } from '../../views/messages.ts';
-import { showSequence } from '../../views/sequence.ts';
-import { showStage } from '../../views/stage.ts';
-import { chooseMachine, showStatechart } from '../../views/statechart.ts';
-import { showTimeline } from '../../views/timeline.ts';
+import { withFootnote } from '../../pictures/frame/views/footnote.ts';
+import type { ReadyView, RunViewName, ViewSteps } from '../../pictures/frame/views/view.ts';
+import { showEnding } from '../../pictures/views/ending.ts';
+import { showMachine } from '../../pictures/views/machine.ts';
+import { showMessages } from '../../pictures/views/messages.ts';
+import { showSequence } from '../../pictures/views/sequence.ts';
+import { showStage } from '../../pictures/views/stage.ts';
+import { chooseMachine, showStatechart } from '../../pictures/views/statechart.ts';
+import { showTimeline } from '../../pictures/views/timeline.ts';
 import { drawEnding } from './ending.ts';
 import { catalog, findChart, readStory } from './package-data.ts';
 

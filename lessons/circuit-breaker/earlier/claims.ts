@@ -1,9 +1,9 @@
 import { opensAtFailure, opensOnlyWhenSick, callsIn } from '../checks.ts';
-import { reached, type Check, type Finding, holdsSoFar, noneOf } from '../../../core/check/verdict.ts';
+import { reached, type Check, type Finding, holdsSoFar, noneOf } from '../../../core/analysis/check/verdict.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Claim } from '../../kit/model.ts';
-import { breakerSteps, type BreakerStep, mostProbes } from '../../../core/facts/breaker.ts';
-import { isComplete, stepsOf } from '../../../core/facts/steps.ts';
+import { breakerSteps, type BreakerStep, mostProbes } from '../../../core/analysis/facts/breaker.ts';
+import { isComplete, stepsOf } from '../../../core/analysis/facts/steps.ts';
 
 /** How many calls a breaker of this edition needs to close again. */
 export const trials = 3;

@@ -1,8 +1,8 @@
 /** The released edition: a steady day and several bad ones, under six sets of breaker rules. */
 
 import { breakerFigure } from '../lanes.ts';
-import { flakyService } from '../../../core/cast/breaker.ts';
-import { actorsFor } from '../../../core/cast/groups.ts';
+import { flakyService } from '../../../core/simulator/cast/breaker.ts';
+import { actorsFor } from '../../../core/simulator/cast/groups.ts';
 import { breakerMachine } from '../../../core/machines/breaker/breaker.ts';
 import { libraries } from '../../../core/machines/breaker/libraries.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from '../../../core/machines/breaker/rules.ts';
 import { endpointCallMachine } from '../../../core/machines/calls/endpoint-call.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
-import { type Cue, assembleScenario, startCue } from '../../../core/scenario/scenario.ts';
+import { type Cue, assembleScenario, startCue } from '../../../core/simulator/scenario/scenario.ts';
 import type { Edition, Variant } from '../../kit/model.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { claims, trials } from './claims.ts';

@@ -1,5 +1,5 @@
-import { emptyLane, type Figure, type Span } from '../../../core/frame/figure/figure.ts';
-import type { KnobTurn } from '../../../core/scenario/decision.ts';
+import { emptyLane, type Figure, type Span } from '../../../core/pictures/frame/figure/figure.ts';
+import type { KnobTurn } from '../../../core/simulator/scenario/decision.ts';
 import { incidents, changeText, patienceMs, type GameSetting, endMs } from './rules.ts';
 import type { Tally } from './tally.ts';
 

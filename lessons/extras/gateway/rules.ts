@@ -1,5 +1,5 @@
 import type { Typed } from '../../../core/trace/record.ts';
-import { formatDecision, parseDecision, type KnobTurn } from '../../../core/scenario/decision.ts';
+import { formatDecision, parseDecision, type KnobTurn } from '../../../core/simulator/scenario/decision.ts';
 import type { Knob } from '../../kit/knobs.ts';
 
 /** The shop opens at 0, and is empty by this time. */

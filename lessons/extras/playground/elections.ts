@@ -1,12 +1,12 @@
 /** Candidates for leader on one lock: kazoo's election, a latch, and a selector. */
 
 import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
-import { actorsFor } from '../../../core/cast/groups.ts';
-import { bothHold } from '../../../core/lanes/bands.ts';
-import { beliefs, leading } from '../../../core/lanes/beliefs.ts';
+import { actorsFor } from '../../../core/simulator/cast/groups.ts';
+import { bothHold } from '../../../core/pictures/lanes/bands.ts';
+import { beliefs, leading } from '../../../core/pictures/lanes/beliefs.ts';
 import { latch, lockAroundFunction, selector, type ElectionRules } from '../../../core/machines/lock/election.ts';
-import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import { elector, kazooElector } from '../../../core/cast/elections.ts';
+import { type Scenario, startCue } from '../../../core/simulator/scenario/scenario.ts';
+import { elector, kazooElector } from '../../../core/simulator/cast/elections.ts';
 import { leaders } from '../../kit/outcome/locks.ts';
 import { networkKnobs, setOf, staged } from './set.ts';
 

@@ -1,15 +1,15 @@
 /** Callers of a model with limited concurrency: unguarded, or behind a limiter, a lock or a semaphore. */
 
 import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
-import { actorsFor, named } from '../../../core/cast/groups.ts';
-import { callers, limit } from '../../../core/lanes/callers.ts';
+import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
+import { callers, limit } from '../../../core/pictures/lanes/callers.ts';
 import type { Actor, Actors } from '../../../core/kernel/actor.ts';
 import type { CallerInput } from '../../../core/machines/workload/caller.ts';
 import { limiterPolicyMachine } from '../../../core/machines/limit/limiter-policy.ts';
 import type { Quota } from '../../../core/machines/limit/limiter-quota.ts';
 import { readLock, writeLock } from '../../../core/machines/lock/read-write-lock.ts';
-import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import { limiter, lockedCaller, model, plainCaller, type LockSettings } from '../../../core/cast/zookeeper.ts';
+import { type Scenario, startCue } from '../../../core/simulator/scenario/scenario.ts';
+import { limiter, lockedCaller, model, plainCaller, type LockSettings } from '../../../core/simulator/cast/zookeeper.ts';
 import { networkKnobs, setOf, staged } from './set.ts';
 import { queueLockPath, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
 import { throttled } from '../../timing-not-load/checks.ts';

@@ -1,21 +1,21 @@
 /** Two clients repeatedly ask for one lease, and write while they believe they hold it. Variants differ in the grantor. */
 
-import { actorsFor } from '../../../core/cast/groups.ts';
-import { grantor } from '../../../core/cast/leases.ts';
-import { bothHold } from '../../../core/lanes/bands.ts';
-import { beliefs } from '../../../core/lanes/beliefs.ts';
-import { lease, leased } from '../../../core/lanes/lease.ts';
-import { stored } from '../../../core/lanes/stored.ts';
+import { actorsFor } from '../../../core/simulator/cast/groups.ts';
+import { grantor } from '../../../core/simulator/cast/leases.ts';
+import { bothHold } from '../../../core/pictures/lanes/bands.ts';
+import { beliefs } from '../../../core/pictures/lanes/beliefs.ts';
+import { lease, leased } from '../../../core/pictures/lanes/lease.ts';
+import { stored } from '../../../core/pictures/lanes/stored.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { leaseAsWrittenMachine } from '../../../core/machines/agreement/lease-as-written.ts';
 import { leaseWriterMachine } from '../../../core/machines/agreement/lease-writer.ts';
 import { leaseZnodeMachine } from '../../../core/machines/agreement/lease-znode.ts';
 import { leaseMachine } from '../../../core/machines/agreement/lease.ts';
 import { naiveConsensusMachine } from '../../../core/machines/agreement/naive-consensus.ts';
-import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
-import { sessionActor } from '../../../core/cast/session.ts';
-import { resource } from '../../../core/cast/zookeeper.ts';
-import { logNodes, tablesOf } from '../../../core/cast/replicated-log.ts';
+import type { Cue, Scenario } from '../../../core/simulator/scenario/scenario.ts';
+import { sessionActor } from '../../../core/simulator/cast/session.ts';
+import { resource } from '../../../core/simulator/cast/zookeeper.ts';
+import { logNodes, tablesOf } from '../../../core/simulator/cast/replicated-log.ts';
 import { choice, count, ms } from '../../kit/knobs.ts';
 import { twoHolders, lateWrite } from '../../kit/outcome/locks.ts';
 import { networkKnobs, setOf, staged } from './set.ts';

@@ -1,14 +1,14 @@
 /** Nodes that agree on one sequence of commands, and a client that proposes them. */
 
 import { count, ms } from '../../kit/knobs.ts';
-import { named } from '../../../core/cast/groups.ts';
-import { logNodes } from '../../../core/cast/replicated-log.ts';
-import { stepsOf, effectsIn, stepsWith, type Step, type TimedEffect } from '../../../core/facts/steps.ts';
-import { faultEndMs, faultOf } from '../../../core/facts/faults.ts';
-import type { LaneOf } from '../../../core/frame/figure/run.ts';
-import { bothHold } from '../../../core/lanes/bands.ts';
-import { beliefs, type BeliefSubject } from '../../../core/lanes/beliefs.ts';
-import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
+import { named } from '../../../core/simulator/cast/groups.ts';
+import { logNodes } from '../../../core/simulator/cast/replicated-log.ts';
+import { stepsOf, effectsIn, stepsWith, type Step, type TimedEffect } from '../../../core/analysis/facts/steps.ts';
+import { faultEndMs, faultOf } from '../../../core/analysis/facts/faults.ts';
+import type { LaneOf } from '../../../core/pictures/frame/figure/run.ts';
+import { bothHold } from '../../../core/pictures/lanes/bands.ts';
+import { beliefs, type BeliefSubject } from '../../../core/pictures/lanes/beliefs.ts';
+import type { Cue, Scenario } from '../../../core/simulator/scenario/scenario.ts';
 import { counted } from '../../../core/text/count.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';

@@ -1,5 +1,5 @@
-import { outageCues } from '../../../core/cast/breaker.ts';
-import type { Cue } from '../../../core/scenario/scenario.ts';
+import { outageCues } from '../../../core/simulator/cast/breaker.ts';
+import type { Cue } from '../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../../kit/knobs.ts';
 
 /** The service's failure rate and its outage. */

@@ -1,14 +1,14 @@
 /** One queue in front of a few servers, with random arrivals and several ways to shed load. */
 
-import { actorsFor, named } from '../../../core/cast/groups.ts';
-import { queueLength } from '../../../core/lanes/callers.ts';
+import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
+import { queueLength } from '../../../core/pictures/lanes/callers.ts';
 import { aimd, gradient2, vegas, type LimitRule } from '../../../core/machines/limit/adaptive-limit-rules.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { adaptiveLimitLayer } from '../../../core/machines/stack/layers.ts';
 import { exponential, fixed, longTailed, type Spread } from '../../../core/machines/workload/service-time.ts';
 import { stack, type Layer } from '../../../core/machines/stack/stack.ts';
 import { workerQueueMachine, type WorkerQueueInput } from '../../../core/machines/tasks/worker-queue.ts';
-import { type Scenario, startCue, assembleScenario } from '../../../core/scenario/scenario.ts';
+import { type Scenario, startCue, assembleScenario } from '../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../../kit/knobs.ts';
 import { networkKnobs, setOf, type SetParts, callerOutcomes, type PlaygroundSet } from './set.ts';
 import { callLanes } from './stacks.ts';

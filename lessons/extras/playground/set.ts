@@ -1,4 +1,4 @@
-import { type Scenario, assembleScenario } from '../../../core/scenario/scenario.ts';
+import { type Scenario, assembleScenario } from '../../../core/simulator/scenario/scenario.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { type Knob, latencyKnob } from '../../kit/knobs.ts';

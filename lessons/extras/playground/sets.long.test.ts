@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { indexTrace } from '../../../core/frame/trace-index.ts';
+import { indexTrace } from '../../../core/pictures/frame/trace-index.ts';
 import { replay } from '../../../core/kernel/replay.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';

@@ -1,16 +1,16 @@
 /** All policies in one stack, each switched by a knob: `gate(retry(budget(breaker(bulkhead(timeout(call))))))`. */
 
-import { actorsFor, named } from '../../../core/cast/groups.ts';
-import { flakyService } from '../../../core/cast/breaker.ts';
-import { calls, service } from '../../../core/lanes/calls.ts';
+import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
+import { flakyService } from '../../../core/simulator/cast/breaker.ts';
+import { calls, service } from '../../../core/pictures/lanes/calls.ts';
 import { aimd } from '../../../core/machines/limit/adaptive-limit-rules.ts';
 import { breakerCorrected } from '../../../core/machines/breaker/rules.ts';
 import * as layers from '../../../core/machines/stack/layers.ts';
 import { corrected, transientErrors } from '../../../core/machines/retry/policy.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
-import { type Cue, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
+import { type Cue, type Scenario, startCue } from '../../../core/simulator/scenario/scenario.ts';
 import { type Knob, choice, count, ms } from '../../kit/knobs.ts';
-import { model } from '../../../core/cast/zookeeper.ts';
+import { model } from '../../../core/simulator/cast/zookeeper.ts';
 import { serviceKnobs, unwell } from './outage.ts';
 import { networkKnobs, setOf, staged, callerOutcomes } from './set.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';

@@ -1,7 +1,7 @@
 /** Summarizes the runs of one trial in a few words. The same words are used for simulated and for real runs. */
 
 import type { LockRules } from '../../../core/machines/lock-service/rules.ts';
-import type { FaultKind } from '../../../core/scenario/faults.ts';
+import type { FaultKind } from '../../../core/simulator/scenario/faults.ts';
 import type { MapNote } from '../../kit/map/atlas.ts';
 import { faultKindOf, type ServiceTrial, type Times, type TrialId } from './trials.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parse } from '../../../core/language/index.ts';
+import { parse } from '../../../core/authoring/language/index.ts';
 import { clients, runTrial, trialText, trialIds, type ClientId, type ServiceTrial, type TrialId } from './trials.ts';
 
 const seeds = [1, 2, 3, 4, 5];

@@ -1,16 +1,16 @@
 /** One trial for every client, written in sentences: Ana has had the lock for 2 s, Bo waits, and something goes wrong. */
 
-import type { RunView } from '../../../core/frame/figure/run.ts';
-import { effectsIn, stepsOf } from '../../../core/facts/steps.ts';
+import type { RunView } from '../../../core/pictures/frame/figure/run.ts';
+import { effectsIn, stepsOf } from '../../../core/analysis/facts/steps.ts';
 import { textOf } from '../../../core/trace/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';
 import { presets, usualPreset, type PresetId } from '../../../core/machines/lock-service/presets.ts';
-import { atWork, timesOf } from '../../../core/language/judge/event-times.ts';
-import { occurrences } from '../../../core/language/judge/occurrences.ts';
-import { run } from '../../../core/language/index.ts';
-import { parseFaultSentence } from '../../../core/language/parse/faults.ts';
-import { tokenize } from '../../../core/language/parse/tokens.ts';
-import { faultKinds, type FaultKind } from '../../../core/scenario/faults.ts';
+import { atWork, timesOf } from '../../../core/authoring/language/judge/event-times.ts';
+import { occurrences } from '../../../core/authoring/language/judge/occurrences.ts';
+import { run } from '../../../core/authoring/language/index.ts';
+import { parseFaultSentence } from '../../../core/authoring/language/parse/faults.ts';
+import { tokenize } from '../../../core/authoring/language/parse/tokens.ts';
+import { faultKinds, type FaultKind } from '../../../core/simulator/scenario/faults.ts';
 
 export type ClientId = PresetId | 'kazoo' | 'curator';
 

@@ -1,14 +1,14 @@
 /** Draws the harm of an exercise's run in the lane of the code that is blamed for it. */
 
-import type { Harm } from '../../../core/check/harm.ts';
-import { intersect } from '../../../core/facts/intervals.ts';
-import { noticeableMs } from '../../../core/facts/overlaps.ts';
-import { actsOf, firstOverlap } from '../../../core/facts/programs.ts';
-import { endMsOf } from '../../../core/facts/steps.ts';
-import type { Lane, Tone } from '../../../core/frame/figure/figure.ts';
-import type { BandOf, LaneOf, LaneRead } from '../../../core/frame/figure/run.ts';
-import { during, ground } from '../../../core/frame/figure/spans.ts';
-import { bandsAt } from '../../../core/lanes/bands.ts';
+import type { Harm } from '../../../core/analysis/check/harm.ts';
+import { intersect } from '../../../core/analysis/facts/intervals.ts';
+import { noticeableMs } from '../../../core/analysis/facts/overlaps.ts';
+import { actsOf, firstOverlap } from '../../../core/analysis/facts/programs.ts';
+import { endMsOf } from '../../../core/analysis/facts/steps.ts';
+import type { Lane, Tone } from '../../../core/pictures/frame/figure/figure.ts';
+import type { BandOf, LaneOf, LaneRead } from '../../../core/pictures/frame/figure/run.ts';
+import { during, ground } from '../../../core/pictures/frame/figure/spans.ts';
+import { bandsAt } from '../../../core/pictures/lanes/bands.ts';
 import { excerpt } from '../../../core/text/excerpt.ts';
 import { amendLane } from '../amend-lane.ts';
 import type { ExerciseRun } from './play.ts';

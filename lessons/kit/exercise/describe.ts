@@ -1,9 +1,9 @@
 /** Tells the faults of a run in terms of the reader's own lines. */
 
-import { actsOf, placeAt, type ProgramAct } from '../../../core/facts/programs.ts';
-import type { Decision } from '../../../core/scenario/decision.ts';
-import { partiesOf, simulatedFaults, type Fault, type MessageFault } from '../../../core/scenario/faults.ts';
-import { durationOf, namedMessages } from '../../../core/search/strikes.ts';
+import { actsOf, placeAt, type ProgramAct } from '../../../core/analysis/facts/programs.ts';
+import type { Decision } from '../../../core/simulator/scenario/decision.ts';
+import { partiesOf, simulatedFaults, type Fault, type MessageFault } from '../../../core/simulator/scenario/faults.ts';
+import { durationOf, namedMessages } from '../../../core/analysis/search/strikes.ts';
 import { counted } from '../../../core/text/count.ts';
 import { formatDuration, formatLongDuration } from '../../../core/text/duration.ts';
 import { nameOf, whoIs } from '../../../core/text/names.ts';

@@ -1,7 +1,7 @@
 /** The failures that the judges of several exercises report. */
 
-import { actsOf, firstOverlap, placeAt, type CodePlace } from '../../../core/facts/programs.ts';
-import type { GoalFailure } from '../../../core/search/opponent.ts';
+import { actsOf, firstOverlap, placeAt, type CodePlace } from '../../../core/analysis/facts/programs.ts';
+import type { GoalFailure } from '../../../core/analysis/search/opponent.ts';
 import { formatCount, withUnit } from '../../../core/text/count.ts';
 import { nameOf } from '../../../core/text/names.ts';
 import { capitalize } from '../../../core/text/sentence.ts';

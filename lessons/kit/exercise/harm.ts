@@ -1,11 +1,11 @@
 /** Places the failure of an exercise's run at the record from which it is true. */
 
-import { type Harm, harmAt, recordFrom } from '../../../core/check/harm.ts';
-import { claimsOf } from '../../../core/facts/claims.ts';
-import { faultRecordsOf } from '../../../core/facts/faults.ts';
-import { actsOf } from '../../../core/facts/programs.ts';
-import { expiriesOf } from '../../../core/facts/sessions.ts';
-import type { JudgedRun } from '../../../core/search/opponent.ts';
+import { type Harm, harmAt, recordFrom } from '../../../core/analysis/check/harm.ts';
+import { claimsOf } from '../../../core/analysis/facts/claims.ts';
+import { faultRecordsOf } from '../../../core/analysis/facts/faults.ts';
+import { actsOf } from '../../../core/analysis/facts/programs.ts';
+import { expiriesOf } from '../../../core/analysis/facts/sessions.ts';
+import type { JudgedRun } from '../../../core/analysis/search/opponent.ts';
 import { excerpt } from '../../../core/text/excerpt.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 

@@ -1,12 +1,12 @@
 import { runInThisContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { actsOf } from '../../../core/facts/programs.ts';
-import { stepsOf } from '../../../core/facts/steps.ts';
+import { actsOf } from '../../../core/analysis/facts/programs.ts';
+import { stepsOf } from '../../../core/analysis/facts/steps.ts';
 import { openNodeSandbox, withinTime } from '../../../core/node/sandbox.ts';
-import { instrument } from '../../../core/sandbox/instrument.ts';
-import { rememberTurns } from '../../../core/sandbox/remember-turns.ts';
-import { parseDecision } from '../../../core/scenario/decision.ts';
-import { withDuration } from '../../../core/search/strikes.ts';
+import { instrument } from '../../../core/authoring/sandbox/instrument.ts';
+import { rememberTurns } from '../../../core/authoring/sandbox/remember-turns.ts';
+import { parseDecision } from '../../../core/simulator/scenario/decision.ts';
+import { withDuration } from '../../../core/analysis/search/strikes.ts';
 import { didItHappenExercise } from '../../did-it-happen/exercise.ts';
 import { lostWatchExercise } from '../../lost-watch/exercise.ts';
 import { twoHoldersExercise } from '../../two-holders/exercise.ts';

@@ -1,16 +1,16 @@
 /** From a reader's code to its verdict. */
 
-import { actsOf } from '../../../core/facts/programs.ts';
-import { ProgramError } from '../../../core/sandbox/program-error.ts';
-import { rememberTurns } from '../../../core/sandbox/remember-turns.ts';
-import type { Sandbox } from '../../../core/sandbox/sandbox.ts';
+import { actsOf } from '../../../core/analysis/facts/programs.ts';
+import { ProgramError } from '../../../core/authoring/sandbox/program-error.ts';
+import { rememberTurns } from '../../../core/authoring/sandbox/remember-turns.ts';
+import type { Sandbox } from '../../../core/authoring/sandbox/sandbox.ts';
 import {
   defaultSeed,
   oppose,
   type GoalFailure,
   type JudgedRun,
   type OpponentProgress,
-} from '../../../core/search/opponent.ts';
+} from '../../../core/analysis/search/opponent.ts';
 import type { ProgramSource } from '../../../core/trace/record.ts';
 import { countFaults, describeFaults, type LineMark } from './describe.ts';
 import type { Exercise, SceneRun } from './exercise.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { painterOf } from '../../../core/drawings/painters.ts';
-import { describeStage } from '../../../core/frame/stage/describe.ts';
-import { pacingOf } from '../../../core/frame/stage/pacing.ts';
-import { momentOf } from '../../../core/frame/stage/playback.ts';
-import { boxesOfKind } from '../../../core/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../../core/frame/stage/track.ts';
+import { painterOf } from '../../../core/pictures/drawings/painters.ts';
+import { describeStage } from '../../../core/pictures/frame/stage/describe.ts';
+import { pacingOf } from '../../../core/pictures/frame/stage/pacing.ts';
+import { momentOf } from '../../../core/pictures/frame/stage/playback.ts';
+import { boxesOfKind } from '../../../core/pictures/frame/stage/scene.ts';
+import { instantAt, valueAt } from '../../../core/pictures/frame/stage/track.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';

@@ -1,15 +1,15 @@
 /** One run of a reader's code in an exercise. */
 
-import { programmedStore, programProcess } from '../../../core/cast/programs.ts';
-import { actsOf } from '../../../core/facts/programs.ts';
+import { programmedStore, programProcess } from '../../../core/simulator/cast/programs.ts';
+import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { programMistakes, type PauseOrKill, type ProgramSettings } from '../../../core/machines/program/protocol.ts';
-import type { Sandbox } from '../../../core/sandbox/sandbox.ts';
-import { applyDecisions, formatDecision, parseDecision, type Decision } from '../../../core/scenario/decision.ts';
-import { assembleScenario, startCue, type Scenario } from '../../../core/scenario/scenario.ts';
-import { defaultSeed, type GoalFailure, type JudgedRun, type RunPlan } from '../../../core/search/opponent.ts';
-import { durationOf } from '../../../core/search/strikes.ts';
-import { simulateInParts } from '../../../core/sim/simulate.ts';
+import type { Sandbox } from '../../../core/authoring/sandbox/sandbox.ts';
+import { applyDecisions, formatDecision, parseDecision, type Decision } from '../../../core/simulator/scenario/decision.ts';
+import { assembleScenario, startCue, type Scenario } from '../../../core/simulator/scenario/scenario.ts';
+import { defaultSeed, type GoalFailure, type JudgedRun, type RunPlan } from '../../../core/analysis/search/opponent.ts';
+import { durationOf } from '../../../core/analysis/search/strikes.ts';
+import { simulateInParts } from '../../../core/simulator/sim/simulate.ts';
 import {
   traceVersion,
   type ProgramSource,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
-import { parseDecision, type Decision } from '../../../core/scenario/decision.ts';
+import { parseDecision, type Decision } from '../../../core/simulator/scenario/decision.ts';
 import type { ProgramSource } from '../../../core/trace/record.ts';
 import { exercises } from '../../exercises.ts';
 import { verdictOfRun } from './judge.ts';

@@ -1,7 +1,7 @@
 /** Code that held is shown in the run that broke the starting code, so that the reader sees what the fix does. */
 
-import type { RunPlan } from '../../../core/search/opponent.ts';
-import { UnsentMessage } from '../../../core/sim/message-faults.ts';
+import type { RunPlan } from '../../../core/analysis/search/opponent.ts';
+import { UnsentMessage } from '../../../core/simulator/sim/message-faults.ts';
 import { verdictOfRun, type JudgedProgram } from './judge.ts';
 import { playExercise, type ExerciseRun, type LoadedProgram } from './play.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actsOf } from '../../../core/facts/programs.ts';
+import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';

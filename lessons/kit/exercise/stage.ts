@@ -1,19 +1,19 @@
 /** The stage of an exercise's run. */
 
-import { withSpawned } from '../../../core/cast/programs.ts';
-import { wordsOf } from '../../../core/cast/words.ts';
-import { builderOf } from '../../../core/drawings/builders.ts';
-import { claimsOf } from '../../../core/facts/claims.ts';
-import { actsOf } from '../../../core/facts/programs.ts';
-import { endMsOf } from '../../../core/facts/steps.ts';
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { viewOf } from '../../../core/frame/figure/run.ts';
-import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/frame/stage/stage.ts';
-import { setValue } from '../../../core/frame/stage/track.ts';
-import type { StoryScene } from '../../../core/stage/cast.ts';
-import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
-import type { Run } from '../../../core/stage/run.ts';
-import { stageOf, streamingStage } from '../../../core/stage/stage-of.ts';
+import { withSpawned } from '../../../core/simulator/cast/programs.ts';
+import { wordsOf } from '../../../core/simulator/cast/words.ts';
+import { builderOf } from '../../../core/pictures/drawings/builders.ts';
+import { claimsOf } from '../../../core/analysis/facts/claims.ts';
+import { actsOf } from '../../../core/analysis/facts/programs.ts';
+import { endMsOf } from '../../../core/analysis/facts/steps.ts';
+import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import { viewOf } from '../../../core/pictures/frame/figure/run.ts';
+import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/pictures/frame/stage/stage.ts';
+import { setValue } from '../../../core/pictures/frame/stage/track.ts';
+import type { StoryScene } from '../../../core/pictures/stage/cast.ts';
+import { type DebuggedRun, debuggedRun } from '../../../core/pictures/stage/debugged-run.ts';
+import type { Run } from '../../../core/pictures/stage/run.ts';
+import { stageOf, streamingStage } from '../../../core/pictures/stage/stage-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
 import { exerciseHarms } from './harm.ts';

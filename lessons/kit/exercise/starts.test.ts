@@ -1,15 +1,15 @@
 /** A reader is asked to fix the bug that the story showed, so the starting code must have that bug. */
 import { expect, test } from 'vitest';
-import { chargedAgain } from '../../../core/check/charged-once.ts';
-import { foundInTheEnd } from '../../../core/check/found-in-the-end.ts';
-import { writesInOrder } from '../../../core/check/writes-in-order.ts';
-import { beliefsApart } from '../../../core/check/mutual-exclusion.ts';
-import { expiriesOf } from '../../../core/facts/sessions.ts';
-import { effectsIn, stepsOf } from '../../../core/facts/steps.ts';
-import { znodesOf } from '../../../core/facts/znodes.ts';
+import { chargedAgain } from '../../../core/analysis/check/charged-once.ts';
+import { foundInTheEnd } from '../../../core/analysis/check/found-in-the-end.ts';
+import { writesInOrder } from '../../../core/analysis/check/writes-in-order.ts';
+import { beliefsApart } from '../../../core/analysis/check/mutual-exclusion.ts';
+import { expiriesOf } from '../../../core/analysis/facts/sessions.ts';
+import { effectsIn, stepsOf } from '../../../core/analysis/facts/steps.ts';
+import { znodesOf } from '../../../core/analysis/facts/znodes.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
-import { parseDecision, type Decision } from '../../../core/scenario/decision.ts';
-import { cueStrike } from '../../../core/search/strikes.ts';
+import { parseDecision, type Decision } from '../../../core/simulator/scenario/decision.ts';
+import { cueStrike } from '../../../core/analysis/search/strikes.ts';
 import { textOf } from '../../../core/trace/fields.ts';
 import type { ProgramSource, Trace } from '../../../core/trace/record.ts';
 import { exercises } from '../../exercises.ts';

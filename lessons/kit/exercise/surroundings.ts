@@ -1,12 +1,12 @@
 /** What several exercises put around the reader's code. */
 
-import { bank, withStatement } from '../../../core/cast/calls.ts';
-import { sessionActor } from '../../../core/cast/session.ts';
-import { chargesOf } from '../../../core/facts/charges.ts';
-import { actsOf, type CodePlace } from '../../../core/facts/programs.ts';
-import type { Step } from '../../../core/facts/steps.ts';
+import { bank, withStatement } from '../../../core/simulator/cast/calls.ts';
+import { sessionActor } from '../../../core/simulator/cast/session.ts';
+import { chargesOf } from '../../../core/analysis/facts/charges.ts';
+import { actsOf, type CodePlace } from '../../../core/analysis/facts/programs.ts';
+import type { Step } from '../../../core/analysis/facts/steps.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
-import type { Cue } from '../../../core/scenario/scenario.ts';
+import type { Cue } from '../../../core/simulator/scenario/scenario.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { toBase64 } from '../../../core/zk/base64.ts';
 import type { Request } from '../../../core/zk/messages.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { dataOf } from '../../../core/drawings/fixtures/data-of.ts';
-import { painterOf } from '../../../core/drawings/painters.ts';
-import { pacingOf } from '../../../core/frame/stage/pacing.ts';
-import { pictureOf } from '../../../core/frame/stage/picture.ts';
-import { planStage } from '../../../core/frame/stage/plan.ts';
-import type { Stage } from '../../../core/frame/stage/stage.ts';
+import { dataOf } from '../../../core/pictures/drawings/fixtures/data-of.ts';
+import { painterOf } from '../../../core/pictures/drawings/painters.ts';
+import { pacingOf } from '../../../core/pictures/frame/stage/pacing.ts';
+import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
+import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
+import type { Stage } from '../../../core/pictures/frame/stage/stage.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';

@@ -1,11 +1,11 @@
 /** A run of the reader's code, as its lesson's page plays it. */
 
-import { actsOf } from '../../../core/facts/programs.ts';
-import { expiriesOf } from '../../../core/facts/sessions.ts';
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import type { Stage } from '../../../core/frame/stage/stage.ts';
-import type { StoryScene } from '../../../core/stage/cast.ts';
-import type { RunPlan } from '../../../core/search/opponent.ts';
+import { actsOf } from '../../../core/analysis/facts/programs.ts';
+import { expiriesOf } from '../../../core/analysis/facts/sessions.ts';
+import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import type { Stage } from '../../../core/pictures/frame/stage/stage.ts';
+import type { StoryScene } from '../../../core/pictures/stage/cast.ts';
+import type { RunPlan } from '../../../core/analysis/search/opponent.ts';
 import type { RunMoment } from '../source/finished/picked-run.ts';
 import { type DraggedAttack, startOf } from './attack.ts';
 import { withOverlap } from './blame.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { shapesOf } from '../../../core/frame/figure/layout.ts';
-import { pictureOf } from '../../../core/frame/stage/picture.ts';
-import { planStage } from '../../../core/frame/stage/plan.ts';
-import { harmProblems } from '../../../core/stage/fixtures/harm-problems.ts';
+import { shapesOf } from '../../../core/pictures/frame/figure/layout.ts';
+import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
+import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
+import { harmProblems } from '../../../core/pictures/stage/fixtures/harm-problems.ts';
 import { exercises } from '../../exercises.ts';
 import { firstAttack } from '../fixtures/first-attack.ts';
 import { exerciseHarms } from './harm.ts';

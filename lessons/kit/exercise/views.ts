@@ -1,14 +1,14 @@
 /** The timeline of an exercise's run. It runs no code. */
 
-import { withSpawned } from '../../../core/cast/programs.ts';
-import { wordsOf } from '../../../core/cast/words.ts';
-import { endMsOf } from '../../../core/facts/steps.ts';
-import { figureOf } from '../../../core/frame/figure/figure-of.ts';
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { type LaneOf, viewOf } from '../../../core/frame/figure/run.ts';
-import { hasHarmTone } from '../../../core/frame/figure/show-harms.ts';
-import { bothHold } from '../../../core/lanes/bands.ts';
-import { claimedLock, programLane } from '../../../core/lanes/programs.ts';
+import { withSpawned } from '../../../core/simulator/cast/programs.ts';
+import { wordsOf } from '../../../core/simulator/cast/words.ts';
+import { endMsOf } from '../../../core/analysis/facts/steps.ts';
+import { figureOf } from '../../../core/pictures/frame/figure/figure-of.ts';
+import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import { type LaneOf, viewOf } from '../../../core/pictures/frame/figure/run.ts';
+import { hasHarmTone } from '../../../core/pictures/frame/figure/show-harms.ts';
+import { bothHold } from '../../../core/pictures/lanes/bands.ts';
+import { claimedLock, programLane } from '../../../core/pictures/lanes/programs.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../core/scenario/scenario.ts';
-import { runKeys } from '../../../core/search/run-keys.ts';
+import type { Scenario } from '../../../core/simulator/scenario/scenario.ts';
+import { runKeys } from '../../../core/analysis/search/run-keys.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { defaultKnobs } from '../knobs.ts';
 import type { Lesson } from '../lesson.ts';

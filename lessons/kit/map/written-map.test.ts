@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { exampleTexts } from '../../extras/example-texts.ts';
-import { parse, run } from '../../../core/language/index.ts';
-import { findMappedFault } from '../../../core/language/parse/convert-faults.ts';
+import { parse, run } from '../../../core/authoring/language/index.ts';
+import { findMappedFault } from '../../../core/authoring/language/parse/convert-faults.ts';
 import { harmOf, writtenRunAt, writtenRuns } from './written-run.ts';
 import { writtenAtlas } from './written-map.ts';
 

@@ -1,10 +1,10 @@
-import { editGrammar, reworded } from '../../../core/language/parse/quotes.ts';
-import { timesOf } from '../../../core/language/judge/event-times.ts';
-import { findMappedFault } from '../../../core/language/parse/convert-faults.ts';
-import { hostNamed } from '../../../core/language/parse/services.ts';
-import { parse, run, type TextRun } from '../../../core/language/index.ts';
-import { remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
-import type { ScheduledFault, Script } from '../../../core/language/parse/script.ts';
+import { editGrammar, reworded } from '../../../core/authoring/language/parse/quotes.ts';
+import { timesOf } from '../../../core/authoring/language/judge/event-times.ts';
+import { findMappedFault } from '../../../core/authoring/language/parse/convert-faults.ts';
+import { hostNamed } from '../../../core/authoring/language/parse/services.ts';
+import { parse, run, type TextRun } from '../../../core/authoring/language/index.ts';
+import { remediesFor, withSentence } from '../../../core/authoring/language/judge/remedies.ts';
+import type { ScheduledFault, Script } from '../../../core/authoring/language/parse/script.ts';
 import type { Atlas, RemedyMap } from './atlas.ts';
 import { harmOf } from './written-run.ts';
 import { unsurveyed } from './survey.ts';

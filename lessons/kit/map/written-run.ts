@@ -1,21 +1,21 @@
-import { viewOf, type RunView } from '../../../core/frame/figure/run.ts';
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import type { Scenario } from '../../../core/scenario/scenario.ts';
-import { runKeys } from '../../../core/search/run-keys.ts';
-import { findMappedFault, formatFaultSentence } from '../../../core/language/parse/convert-faults.ts';
-import { faultsOf } from '../../../core/language/parse/faults.ts';
-import { simulate } from '../../../core/sim/simulate.ts';
-import { parse, run } from '../../../core/language/index.ts';
-import type { Setup } from '../../../core/language/build/setup.ts';
-import type { Script, Expectation } from '../../../core/language/parse/script.ts';
-import { wordsOf } from '../../../core/cast/words.ts';
+import { viewOf, type RunView } from '../../../core/pictures/frame/figure/run.ts';
+import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import type { Scenario } from '../../../core/simulator/scenario/scenario.ts';
+import { runKeys } from '../../../core/analysis/search/run-keys.ts';
+import { findMappedFault, formatFaultSentence } from '../../../core/authoring/language/parse/convert-faults.ts';
+import { faultsOf } from '../../../core/authoring/language/parse/faults.ts';
+import { simulate } from '../../../core/simulator/sim/simulate.ts';
+import { parse, run } from '../../../core/authoring/language/index.ts';
+import type { Setup } from '../../../core/authoring/language/build/setup.ts';
+import type { Script, Expectation } from '../../../core/authoring/language/parse/script.ts';
+import { wordsOf } from '../../../core/simulator/cast/words.ts';
 import { onMap, type Sides, type MapPoint } from './danger-map.ts';
 import type { RunAt } from './survey-map.ts';
-import type { ScriptEvent, Counter } from '../../../core/language/parse/events.ts';
-import { judge } from '../../../core/language/judge/judge.ts';
-import { occurrences } from '../../../core/language/judge/occurrences.ts';
-import { isAboutHarm } from '../../../core/language/judge/remedies.ts';
-import { emptyHanded } from '../../../core/language/judge/verdict.ts';
+import type { ScriptEvent, Counter } from '../../../core/authoring/language/parse/events.ts';
+import { judge } from '../../../core/authoring/language/judge/judge.ts';
+import { occurrences } from '../../../core/authoring/language/judge/occurrences.ts';
+import { isAboutHarm } from '../../../core/authoring/language/judge/remedies.ts';
+import { emptyHanded } from '../../../core/authoring/language/judge/verdict.ts';
 
 /** @returns how the text of a sheet runs with its fault at any spot. */
 export function writtenRuns(text: string, sides: Sides): RunAt {

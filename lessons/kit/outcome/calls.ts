@@ -1,9 +1,9 @@
 /** What became of calls: answered, late, refused or charged. */
 
-import { extraCharges } from '../../../core/check/charged-once.ts';
-import { type Harm, neverHappens, missedDeadline } from '../../../core/check/harm.ts';
-import { callsOf, type CallMade, isAnswered, callsTo } from '../../../core/facts/calls.ts';
-import { isComplete, stepsWith } from '../../../core/facts/steps.ts';
+import { extraCharges } from '../../../core/analysis/check/charged-once.ts';
+import { type Harm, neverHappens, missedDeadline } from '../../../core/analysis/check/harm.ts';
+import { callsOf, type CallMade, isAnswered, callsTo } from '../../../core/analysis/facts/calls.ts';
+import { isComplete, stepsWith } from '../../../core/analysis/facts/steps.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';

@@ -1,12 +1,12 @@
 /** Who held a lock or led, and what that did to the resource. */
 
-import { handedOn, heldWhileHung } from '../../../core/check/handed-on.ts';
-import { type Harm, harmAt, neverHappens } from '../../../core/check/harm.ts';
-import { noticeableMs, findOverlaps, beliefsOf, lengthIn } from '../../../core/facts/overlaps.ts';
-import { writesOf, isLate, type ResourceWrite } from '../../../core/facts/writes.ts';
-import { handoversOf, openPlaces } from '../../../core/facts/lock-queue.ts';
-import { isComplete, stepsWith } from '../../../core/facts/steps.ts';
-import { describeLateWrite } from '../../../core/check/writes-in-order.ts';
+import { handedOn, heldWhileHung } from '../../../core/analysis/check/handed-on.ts';
+import { type Harm, harmAt, neverHappens } from '../../../core/analysis/check/harm.ts';
+import { noticeableMs, findOverlaps, beliefsOf, lengthIn } from '../../../core/analysis/facts/overlaps.ts';
+import { writesOf, isLate, type ResourceWrite } from '../../../core/analysis/facts/writes.ts';
+import { handoversOf, openPlaces } from '../../../core/analysis/facts/lock-queue.ts';
+import { isComplete, stepsWith } from '../../../core/analysis/facts/steps.ts';
+import { describeLateWrite } from '../../../core/analysis/check/writes-in-order.ts';
 import { formatRoughDuration } from '../../../core/text/duration.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { at, no, times, topic, who } from './note.ts';

@@ -1,6 +1,6 @@
-import { type Harm, harmAt, neverHappens } from '../../../core/check/harm.ts';
-import { isComplete } from '../../../core/facts/steps.ts';
-import type { Finding } from '../../../core/check/verdict.ts';
+import { type Harm, harmAt, neverHappens } from '../../../core/analysis/check/harm.ts';
+import { isComplete } from '../../../core/analysis/facts/steps.ts';
+import type { Finding } from '../../../core/analysis/check/verdict.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { whoIs } from '../../../core/text/names.ts';

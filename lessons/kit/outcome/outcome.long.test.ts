@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isEvidence } from '../../../core/facts/steps.ts';
-import type { FaultDecision } from '../../../core/scenario/decision.ts';
+import { isEvidence } from '../../../core/analysis/facts/steps.ts';
+import type { FaultDecision } from '../../../core/simulator/scenario/decision.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
 import { variantOf, type Model } from '../model.ts';

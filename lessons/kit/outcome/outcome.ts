@@ -1,6 +1,6 @@
-import type { Harm } from '../../../core/check/harm.ts';
-import { isComplete, oncePerTrace } from '../../../core/facts/steps.ts';
-import type { Check, Finding } from '../../../core/check/verdict.ts';
+import type { Harm } from '../../../core/analysis/check/harm.ts';
+import { isComplete, oncePerTrace } from '../../../core/analysis/facts/steps.ts';
+import type { Check, Finding } from '../../../core/analysis/check/verdict.ts';
 import { capitalize } from '../../../core/text/sentence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 

@@ -1,13 +1,13 @@
 /** Whose session ended, and whether a service can still be found. */
 
-import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
-import { harmAt, neverHappens } from '../../../core/check/harm.ts';
-import { faultRecordsOf, killed } from '../../../core/facts/faults.ts';
-import { stepsInto, stepsOf } from '../../../core/facts/steps.ts';
+import { registeredInVain } from '../../../core/analysis/check/found-in-the-end.ts';
+import { harmAt, neverHappens } from '../../../core/analysis/check/harm.ts';
+import { faultRecordsOf, killed } from '../../../core/analysis/facts/faults.ts';
+import { stepsInto, stepsOf } from '../../../core/analysis/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { at, inWords, no, topic, who, recordOf } from './note.ts';
-import { expiriesOf } from '../../../core/facts/sessions.ts';
+import { expiriesOf } from '../../../core/analysis/facts/sessions.ts';
 import type { OutcomeReader } from './outcome.ts';
 
 /** By ZooKeeper's records if the trace has them, and otherwise by what the clients were told. */

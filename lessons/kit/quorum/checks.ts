@@ -1,7 +1,7 @@
-import { harmAt, neverHappens } from '../../../core/check/harm.ts';
-import { isComplete, stepsOf, stepsWith } from '../../../core/facts/steps.ts';
-import { restarted } from '../../../core/facts/faults.ts';
-import { type Check, didNotHappen, type Finding } from '../../../core/check/verdict.ts';
+import { harmAt, neverHappens } from '../../../core/analysis/check/harm.ts';
+import { isComplete, stepsOf, stepsWith } from '../../../core/analysis/facts/steps.ts';
+import { restarted } from '../../../core/analysis/facts/faults.ts';
+import { type Check, didNotHappen, type Finding } from '../../../core/analysis/check/verdict.ts';
 import { at, topic, recordOf } from '../outcome/note.ts';
 import type { OutcomeReader } from '../outcome/outcome.ts';
 

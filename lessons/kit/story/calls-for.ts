@@ -1,6 +1,6 @@
-import { stepsOf } from '../../../core/facts/steps.ts';
+import { stepsOf } from '../../../core/analysis/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import { callsTo } from '../../../core/facts/calls.ts';
+import { callsTo } from '../../../core/analysis/facts/calls.ts';
 
 /** A question, or a try of some layer to have it answered. */
 export interface TracedCall {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { writesInOrder } from '../../../core/check/writes-in-order.ts';
+import { writesInOrder } from '../../../core/analysis/check/writes-in-order.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { baseline, variantOf } from '../model.ts';
 import { choicesOf, play } from '../run.ts';

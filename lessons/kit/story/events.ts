@@ -1,10 +1,10 @@
-import type { Fault } from '../../../core/scenario/faults.ts';
+import type { Fault } from '../../../core/simulator/scenario/faults.ts';
 import type { Knobs, Trace, TraceRecord } from '../../../core/trace/record.ts';
-import { affectedBy } from '../../../core/facts/faults.ts';
-import { expiriesOf, sessionRecordsOf } from '../../../core/facts/sessions.ts';
-import { writesOf } from '../../../core/facts/writes.ts';
-import { entered } from '../../../core/facts/steps.ts';
-import type { Check } from '../../../core/check/verdict.ts';
+import { affectedBy } from '../../../core/analysis/facts/faults.ts';
+import { expiriesOf, sessionRecordsOf } from '../../../core/analysis/facts/sessions.ts';
+import { writesOf } from '../../../core/analysis/facts/writes.ts';
+import { entered } from '../../../core/analysis/facts/steps.ts';
+import type { Check } from '../../../core/analysis/check/verdict.ts';
 
 /** Something that a story can wait for: `ana-freezes`, `late-write`. */
 export type Event = Match | Lookup;

@@ -1,4 +1,4 @@
-import { streams } from '../../../core/sim/server/streams.ts';
+import { streams } from '../../../core/simulator/sim/server/streams.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import type { Danger } from '../knobs.ts';
 import type { Lesson } from '../lesson.ts';

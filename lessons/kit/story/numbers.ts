@@ -12,7 +12,7 @@
  *     {waitMs}                                one of the lesson's `numbers`
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
  */
-import { shownToken } from '../../../core/facts/fencing-numbers.ts';
+import { shownToken } from '../../../core/analysis/facts/fencing-numbers.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
 import { amountOf } from './amount-of.ts';

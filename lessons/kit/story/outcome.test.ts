@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Check } from '../../../core/check/verdict.ts';
+import type { Check } from '../../../core/analysis/check/verdict.ts';
 import twoHolders from '../../two-holders/lesson.ts';
 import { runOf } from '../fixtures/means.ts';
 import { gradeOf } from './fifty-runs.ts';

@@ -1,5 +1,5 @@
 /** Checks the names in a lesson's story. Playing it isn't enough: a reply is only read in the runs that it fits. */
-import { oncePerTrace, stepsInto, stepsOf } from '../../../core/facts/steps.ts';
+import { oncePerTrace, stepsInto, stepsOf } from '../../../core/analysis/facts/steps.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sessionsOf } from '../../../core/facts/sessions.ts';
+import { sessionsOf } from '../../../core/analysis/facts/sessions.ts';
 import { replay } from '../../../core/kernel/replay.ts';
 import { readSetting } from '../../../core/node/cli/options.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';

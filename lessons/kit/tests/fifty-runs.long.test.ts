@@ -1,7 +1,7 @@
 /** The fifty runs of every remedy, which the stories quote. To accept new scores: npm run update-lesson ID */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Finding } from '../../../core/check/verdict.ts';
+import type { Finding } from '../../../core/analysis/check/verdict.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { findLesson } from '../choose.ts';
 import { shipsOnce } from '../../idempotency/checks.ts';

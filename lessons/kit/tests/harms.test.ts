@@ -1,8 +1,8 @@
 /** Runs whose harm is easy to get wrong. stages.long.test.ts checks that the views of every run agree with its judge. */
 import { expect, test } from 'vitest';
-import { run } from '../../../core/language/index.ts';
-import { harmsOf } from '../../../core/language/judge/harms.ts';
-import { parseDecision } from '../../../core/scenario/decision.ts';
+import { run } from '../../../core/authoring/language/index.ts';
+import { harmsOf } from '../../../core/authoring/language/judge/harms.ts';
+import { parseDecision } from '../../../core/simulator/scenario/decision.ts';
 import { lessons } from '../../index.ts';
 import { variantOf } from '../model.ts';
 import { whatHappened } from '../outcome/outcome.ts';

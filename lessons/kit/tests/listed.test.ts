@@ -1,6 +1,6 @@
 /** What refers to lessons from outside their folders. */
 import { expect, test } from 'vitest';
-import { incidentTopics } from '../../../core/incident/wording.ts';
+import { incidentTopics } from '../../../core/incidents/wording.ts';
 import { lessons } from '../../index.ts';
 
 test('exactly one lesson explains each topic of an incident', () => {

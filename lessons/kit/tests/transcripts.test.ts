@@ -1,10 +1,10 @@
 /** The steps of the lessons that are told on the stage. Accept a change with `npx vitest run transcripts --update`. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { transcriptOf } from '../../../core/frame/stage/transcript.ts';
-import { run as runText } from '../../../core/language/index.ts';
-import { stageOfText } from '../../../core/language/stage.ts';
-import { parseDecision } from '../../../core/scenario/decision.ts';
+import { transcriptOf } from '../../../core/pictures/frame/stage/transcript.ts';
+import { run as runText } from '../../../core/authoring/language/index.ts';
+import { stageOfText } from '../../../core/authoring/language/stage.ts';
+import { parseDecision } from '../../../core/simulator/scenario/decision.ts';
 import { readTrace } from '../../../core/trace/ndjson.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';

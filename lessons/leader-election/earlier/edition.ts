@@ -1,7 +1,7 @@
 /** The released edition: each leader resigns after 12 orders, and the run ends when both have. */
 
 import type { Actors } from '../../../core/kernel/actor.ts';
-import type { Cue } from '../../../core/scenario/scenario.ts';
+import type { Cue } from '../../../core/simulator/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Lesson } from '../../kit/lesson.ts';
 import type { Model, Variant } from '../../kit/model.ts';

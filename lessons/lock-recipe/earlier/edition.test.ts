@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { variantOf } from '../../kit/model.ts';
-import { everyoneWakes, wokenAtOnce } from '../../../core/check/herd.ts';
+import { everyoneWakes, wokenAtOnce } from '../../../core/analysis/check/herd.ts';
 import { choicesOf, play, draw, verdicts } from '../../kit/run.ts';
 import today from '../lesson.ts';
-import { type Line, story } from '../../../core/check/fixtures/story.ts';
+import { type Line, story } from '../../../core/analysis/check/fixtures/story.ts';
 import { requestsATurn } from '../checks.ts';
 
 const lesson = today.earlier!;

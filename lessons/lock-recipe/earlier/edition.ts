@@ -1,17 +1,17 @@
 /** The lesson as it was released: a line of workers who all watch the holder. Stored links and traces open it. */
 
-import { actorsFor } from '../../../core/cast/groups.ts';
-import { homemadeLock } from '../../../core/cast/homemade-lock.ts';
-import { everyoneWakes, wokenAtOnce } from '../../../core/check/herd.ts';
-import { reached } from '../../../core/check/verdict.ts';
-import { total } from '../../../core/lanes/total.ts';
+import { actorsFor } from '../../../core/simulator/cast/groups.ts';
+import { homemadeLock } from '../../../core/simulator/cast/homemade-lock.ts';
+import { everyoneWakes, wokenAtOnce } from '../../../core/analysis/check/herd.ts';
+import { reached } from '../../../core/analysis/check/verdict.ts';
+import { total } from '../../../core/pictures/lanes/total.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
-import { holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
+import { holding, lockHolder, resource } from '../../../core/simulator/cast/zookeeper.ts';
 import { crowding, namesOf } from '../cast.ts';
 import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
 import { requestsATurn } from '../checks.ts';
-import { waitingLine } from '../../../core/lanes/line.ts';
+import { waitingLine } from '../../../core/pictures/lanes/line.ts';
 
 const knobs = {
   workers: count('Workers', 20, { min: 2, max: 60 }, 'workers'),

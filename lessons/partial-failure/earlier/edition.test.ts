@@ -3,8 +3,8 @@ import { runOf } from '../../kit/fixtures/means.ts';
 import { variantOf } from '../../kit/model.ts';
 import { draw, verdicts } from '../../kit/run.ts';
 import current from '../lesson.ts';
-import { type Line, story } from '../../../core/check/fixtures/story.ts';
-import { claimed } from '../../../core/check/fixtures/played.ts';
+import { type Line, story } from '../../../core/analysis/check/fixtures/story.ts';
+import { claimed } from '../../../core/analysis/check/fixtures/played.ts';
 import { asTold } from '../../kit/quorum/checks.ts';
 
 const lesson = current.earlier!;

@@ -1,9 +1,9 @@
-import { asker } from '../../../core/cast/calls.ts';
-import { reached } from '../../../core/check/verdict.ts';
+import { asker } from '../../../core/simulator/cast/calls.ts';
+import { reached } from '../../../core/analysis/check/verdict.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
-import { askerLane } from '../../../core/lanes/calls.ts';
+import { askerLane } from '../../../core/pictures/lanes/calls.ts';
 import { quorumOf, type QuorumForm } from '../../../core/machines/quorum/quorum-of.ts';
-import type { Fault } from '../../../core/scenario/faults.ts';
+import type { Fault } from '../../../core/simulator/scenario/faults.ts';
 import type { Edition } from '../../kit/model.ts';
 import { choice, ms } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';

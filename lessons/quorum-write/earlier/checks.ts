@@ -1,7 +1,7 @@
-import { harmAt } from '../../../core/check/harm.ts';
-import type { Check } from '../../../core/check/verdict.ts';
-import { errorIn } from '../../../core/facts/calls.ts';
-import { type Step, stepsOf } from '../../../core/facts/steps.ts';
+import { harmAt } from '../../../core/analysis/check/harm.ts';
+import type { Check } from '../../../core/analysis/check/verdict.ts';
+import { errorIn } from '../../../core/analysis/facts/calls.ts';
+import { type Step, stepsOf } from '../../../core/analysis/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { topic } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';

@@ -1,6 +1,6 @@
 /** The released edition: the same write, but nobody reads it. */
 
-import { reached } from '../../../core/check/verdict.ts';
+import { reached } from '../../../core/analysis/check/verdict.ts';
 import { edition } from '../../kit/lesson.ts';
 import type { Edition } from '../../kit/model.ts';
 import { answer, serverLanes } from '../../kit/quorum/lanes.ts';

@@ -1,4 +1,4 @@
-import type { Cue } from '../../../core/scenario/scenario.ts';
+import type { Cue } from '../../../core/simulator/scenario/scenario.ts';
 import type { Lesson } from '../../kit/lesson.ts';
 import type { Model, Variant } from '../../kit/model.ts';
 import { streets } from '../checks.ts';

@@ -1,8 +1,8 @@
 import { counted } from '../../../core/text/count.ts';
-import { isComplete, oncePerTrace, stepsOf, stepsWith, type Step, effectsIn } from '../../../core/facts/steps.ts';
-import { type Check, holdsSoFar } from '../../../core/check/verdict.ts';
-import type { Cells } from '../../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../../core/frame/figure/run.ts';
+import { isComplete, oncePerTrace, stepsOf, stepsWith, type Step, effectsIn } from '../../../core/analysis/facts/steps.ts';
+import { type Check, holdsSoFar } from '../../../core/analysis/check/verdict.ts';
+import type { Cells } from '../../../core/pictures/frame/figure/figure.ts';
+import type { LaneOf } from '../../../core/pictures/frame/figure/run.ts';
 
 /** For each task that a worker of a pool gets, at most this many claims fail, on average. Measures all that fail. */
 export function failedClaimsATask(most: number): Check {

@@ -3,7 +3,7 @@ import { failedClaimsATask, firstTriesLost, firstTriesOf, longestSession, tasksD
 import { variantOf } from '../../kit/model.ts';
 import { choicesOf, draw, play, playKeeping, verdicts } from '../../kit/run.ts';
 import today from '../lesson.ts';
-import { type Line, story } from '../../../core/check/fixtures/story.ts';
+import { type Line, story } from '../../../core/analysis/check/fixtures/story.ts';
 
 const lesson = today.earlier!;
 const runOf = (id: string, seed: number, knobs = {}) =>

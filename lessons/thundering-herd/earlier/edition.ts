@@ -1,14 +1,14 @@
 /** The lesson as it was released: a thousand workers race for the last hundred tasks. Stored links and traces open it. */
 
-import { actorsFor, named } from '../../../core/cast/groups.ts';
-import { type Check, reached } from '../../../core/check/verdict.ts';
-import { total } from '../../../core/lanes/total.ts';
+import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
+import { type Check, reached } from '../../../core/analysis/check/verdict.ts';
+import { total } from '../../../core/pictures/lanes/total.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
 import { type Edition } from '../../kit/model.ts';
 import { count, ms } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
-import { fillPool, poolFiller, taskWorker } from '../../../core/cast/task-pool.ts';
+import { fillPool, poolFiller, taskWorker } from '../../../core/simulator/cast/task-pool.ts';
 import { failedClaimsATask, firstTries, firstTriesLost, longestSession, tasksDone } from './checks.ts';
 
 const knobs = {

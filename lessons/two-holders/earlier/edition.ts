@@ -1,13 +1,13 @@
 /** The released edition: Ana writes four times and Bo twice, and she always freezes at 2 s. */
 
 import { edition } from '../../kit/lesson.ts';
-import { beliefsApart } from '../../../core/check/mutual-exclusion.ts';
-import { fencingTokensGrow, writesInOrder } from '../../../core/check/writes-in-order.ts';
-import { reached } from '../../../core/check/verdict.ts';
+import { beliefsApart } from '../../../core/analysis/check/mutual-exclusion.ts';
+import { fencingTokensGrow, writesInOrder } from '../../../core/analysis/check/writes-in-order.ts';
+import { reached } from '../../../core/analysis/check/verdict.ts';
 import { learnsLate } from '../checks.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
-import { type Fault, serverNames } from '../../../core/scenario/faults.ts';
-import { kazooLockHolder, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
+import { type Fault, serverNames } from '../../../core/simulator/scenario/faults.ts';
+import { kazooLockHolder, lockHolder, resource } from '../../../core/simulator/cast/zookeeper.ts';
 import type { Edition } from '../../kit/model.ts';
 import { ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 

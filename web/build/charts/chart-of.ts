@@ -1,11 +1,11 @@
 import type { AnyStateMachine } from 'xstate';
-import { apiName, type Chart, type ChartGraph, type StaticChart } from '../../../core/frame/chart/chart.ts';
-import { columnLayout } from '../../../core/frame/chart/column-layout.ts';
-import type { Diagram, PlacedDiagram } from '../../../core/frame/chart/diagram.ts';
-import { overviewOf } from '../../../core/frame/chart/flat-overview.ts';
-import { type Elk, layOutDiagram } from '../../../core/frame/chart/lay-out-diagram.ts';
-import { machineTitle, triggerWords } from '../../../core/frame/chart/words.ts';
-import { fits } from '../../../core/views/machine.ts';
+import { apiName, type Chart, type ChartGraph, type StaticChart } from '../../../core/pictures/frame/chart/chart.ts';
+import { columnLayout } from '../../../core/pictures/frame/chart/column-layout.ts';
+import type { Diagram, PlacedDiagram } from '../../../core/pictures/frame/chart/diagram.ts';
+import { overviewOf } from '../../../core/pictures/frame/chart/flat-overview.ts';
+import { type Elk, layOutDiagram } from '../../../core/pictures/frame/chart/lay-out-diagram.ts';
+import { machineTitle, triggerWords } from '../../../core/pictures/frame/chart/words.ts';
+import { fits } from '../../../core/pictures/views/machine.ts';
 import { diagramOf } from '../../../core/node/own-machine/diagram.ts';
 import { formatList } from '../../../core/text/sentence.ts';
 import { childrenOf, descendantsOf, graphOf, pathOf } from './graph.ts';

@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
-import { arrowKey, type ChartGraph, eventName, shownMoves } from '../../../core/frame/chart/chart.ts';
-import { machineWords } from '../../../core/frame/chart/word-table.ts';
-import type { MachineMove } from '../../../core/frame/stage/stage.ts';
+import { arrowKey, type ChartGraph, eventName, shownMoves } from '../../../core/pictures/frame/chart/chart.ts';
+import { machineWords } from '../../../core/pictures/frame/chart/word-table.ts';
+import type { MachineMove } from '../../../core/pictures/frame/stage/stage.ts';
 import { graphOf } from './graph.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toHtml } from '../../html.ts';
 import { textIn } from '../../address/text-link.ts';
-import { parse } from '../../../core/language/index.ts';
+import { parse } from '../../../core/authoring/language/index.ts';
 import { fateCell } from '../../../lessons/extras/services/cells.ts';
 import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
 import { runsIn, clients, runTrial } from '../../../lessons/extras/services/trials.ts';

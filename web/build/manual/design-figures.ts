@@ -1,5 +1,5 @@
-import { loadDesign } from '../../../core/design/load-design.ts';
-import { markupOf } from '../../../core/frame/figure/svg.ts';
+import { loadDesign } from '../../../core/authoring/design/load-design.ts';
+import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
 import { reportDesign } from '../../../core/node/design/report-design.ts';
 import { located } from '../../../core/node/docs/design-verdict.ts';
 import { fencesIn } from '../../../core/node/docs/fences.ts';

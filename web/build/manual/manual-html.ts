@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 import { Marked, Renderer, type Tokens } from 'marked';
-import { markupOf } from '../../../core/frame/figure/svg.ts';
+import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import { checkFigure } from '../../../core/node/docs/check-figure.ts';
 import { fenceKind } from '../../../core/node/docs/fences.ts';
-import { readFence } from '../../../core/fence/read-spec.ts';
+import { readFence } from '../../../core/embedding/fence/read-spec.ts';
 import { stepperScript } from '../../../core/node/docs/stepper-script.ts';
 import { steppable } from '../../../core/node/docs/steps.ts';
 import { cached } from '../generator/cache.ts';

@@ -1,11 +1,11 @@
 /** What chats and social networks show for a link: the tags in a page's head, and the picture. */
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { type Shape, wrapLines } from '../../../core/frame/figure/shape.ts';
-import { styleRules } from '../../../core/frame/figure/looks.ts';
-import { paintOf } from '../../../core/frame/figure/paint.ts';
-import { elementOf, markupOf, svgOf } from '../../../core/frame/figure/svg.ts';
-import { stageRules } from '../../../core/frame/stage/looks.ts';
-import type { StageSize } from '../../../core/frame/stage/plan.ts';
+import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import { type Shape, wrapLines } from '../../../core/pictures/frame/figure/shape.ts';
+import { styleRules } from '../../../core/pictures/frame/figure/looks.ts';
+import { paintOf } from '../../../core/pictures/frame/figure/paint.ts';
+import { elementOf, markupOf, svgOf } from '../../../core/pictures/frame/figure/svg.ts';
+import { stageRules } from '../../../core/pictures/frame/stage/looks.ts';
+import type { StageSize } from '../../../core/pictures/frame/stage/plan.ts';
 import { type Markup, markup, trusted } from '../../html.ts';
 import { untilAnswer } from '../until-answer.ts';
 

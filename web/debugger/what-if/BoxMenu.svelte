@@ -1,9 +1,9 @@
 <!-- The short menu for a pressed box or lane: freeze, cut off or kill one of its processes, or see its state machine. -->
 <script lang="ts">
-  import { hasChart } from '../../../core/frame/stage/has-chart.ts';
-  import type { Stage, StageBox } from '../../../core/frame/stage/stage.ts';
-  import { instantAt, valueAt } from '../../../core/frame/stage/track.ts';
-  import { faultKinds } from '../../../core/scenario/faults.ts';
+  import { hasChart } from '../../../core/pictures/frame/stage/has-chart.ts';
+  import type { Stage, StageBox } from '../../../core/pictures/frame/stage/stage.ts';
+  import { instantAt, valueAt } from '../../../core/pictures/frame/stage/track.ts';
+  import { faultKinds } from '../../../core/simulator/scenario/faults.ts';
   import { formatDuration } from '../../../core/text/duration.ts';
   import { justAfter, lastingOf } from '../../branches/decisions.ts';
   import { everyoneFor, fitting, type MenuProps, nodeOptions } from './options.ts';

@@ -1,13 +1,13 @@
 <!-- The “what if” menus: for a pressed box, lane or message, or for all that may happen next. -->
 <script lang="ts">
-  import type { Lane } from '../../../core/frame/figure/figure.ts';
-  import { lastOf } from '../../../core/frame/narration/why.ts';
-  import { processesOf } from '../../../core/frame/stage/processes.ts';
-  import type { StageBox, StageMessage } from '../../../core/frame/stage/stage.ts';
-  import type { TraceIndex } from '../../../core/frame/trace-index.ts';
-  import { type Flight, flightNamed, flightsBetween } from '../../../core/frame/views/messages.ts';
-  import { timersDueAt } from '../../../core/frame/views/timers.ts';
-  import type { Decision } from '../../../core/scenario/decision.ts';
+  import type { Lane } from '../../../core/pictures/frame/figure/figure.ts';
+  import { lastOf } from '../../../core/pictures/frame/narration/why.ts';
+  import { processesOf } from '../../../core/pictures/frame/stage/processes.ts';
+  import type { StageBox, StageMessage } from '../../../core/pictures/frame/stage/stage.ts';
+  import type { TraceIndex } from '../../../core/pictures/frame/trace-index.ts';
+  import { type Flight, flightNamed, flightsBetween } from '../../../core/pictures/frame/views/messages.ts';
+  import { timersDueAt } from '../../../core/pictures/frame/views/timers.ts';
+  import type { Decision } from '../../../core/simulator/scenario/decision.ts';
   import { formatDuration } from '../../../core/text/duration.ts';
   import { whoIs } from '../../../core/text/names.ts';
   import { capitalize } from '../../../core/text/sentence.ts';

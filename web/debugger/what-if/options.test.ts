@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { indexTrace } from '../../../core/frame/trace-index.ts';
-import { burstRun, lockRun } from '../../../core/frame/fixtures/lock-run.ts';
-import { formatDecision } from '../../../core/scenario/decision.ts';
+import { indexTrace } from '../../../core/pictures/frame/trace-index.ts';
+import { burstRun, lockRun } from '../../../core/pictures/frame/fixtures/lock-run.ts';
+import { formatDecision } from '../../../core/simulator/scenario/decision.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { dataOf } from '../../../lessons/kit/lesson-data.ts';
 import { messageOptions, nodeOptions, peersOf, turnsOf } from './options.ts';

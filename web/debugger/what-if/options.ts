@@ -1,5 +1,5 @@
-import { type Flight, type Flights, flightsBetween } from '../../../core/frame/views/messages.ts';
-import type { Decision, FaultDecision } from '../../../core/scenario/decision.ts';
+import { type Flight, type Flights, flightsBetween } from '../../../core/pictures/frame/views/messages.ts';
+import type { Decision, FaultDecision } from '../../../core/simulator/scenario/decision.ts';
 import {
   canInject,
   faultKinds,
@@ -8,12 +8,12 @@ import {
   roundToMicros,
   type Fault,
   type MessageFault,
-} from '../../../core/scenario/faults.ts';
+} from '../../../core/simulator/scenario/faults.ts';
 import { describeMessage } from '../../branches/decisions.ts';
 import { byName } from '../../../core/text/names.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
-import type { Due } from '../../../core/frame/views/timers.ts';
-import type { TraceIndex } from '../../../core/frame/trace-index.ts';
+import type { Due } from '../../../core/pictures/frame/views/timers.ts';
+import type { TraceIndex } from '../../../core/pictures/frame/trace-index.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { LessonData } from '../../../lessons/kit/lesson-data.ts';

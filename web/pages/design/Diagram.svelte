@@ -1,10 +1,10 @@
 <!-- A sequence diagram at the width of its column, with a button over each row. -->
 <script lang="ts">
-  import { svgFile, svgMargin } from '../../../core/frame/figure/in-page.ts';
-  import { markupOf } from '../../../core/frame/figure/svg.ts';
-  import type { Sequence } from '../../../core/frame/sequence/sequence.ts';
-  import { sequenceAtWidth } from '../../../core/frame/sequence/sequence-drawing.ts';
-  import { showSequence } from '../../../core/views/sequence.ts';
+  import { svgFile, svgMargin } from '../../../core/pictures/frame/figure/in-page.ts';
+  import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
+  import type { Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
+  import { sequenceAtWidth } from '../../../core/pictures/frame/sequence/sequence-drawing.ts';
+  import { showSequence } from '../../../core/pictures/views/sequence.ts';
   import { keepInView } from '../../debugger/keep-in-view.ts';
   import { isTaken } from '../../player/keys.ts';
   import TransportButton from '../../player/TransportButton.svelte';

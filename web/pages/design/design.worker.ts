@@ -1,10 +1,10 @@
 /** Draws or searches a design. Every job gets a sandbox of its own, which is opened while the reader is still typing. */
 import guest from 'virtual:design-guest';
-import { loadDesign } from '../../../core/design/load-design.ts';
-import { searchDesign } from '../../../core/design/search/search-design.ts';
-import { ProgramError } from '../../../core/sandbox/program-error.ts';
-import { openSandbox, type Sandbox } from '../../../core/sandbox/sandbox.ts';
-import type { Design } from '../../../core/design/design.ts';
+import { loadDesign } from '../../../core/authoring/design/load-design.ts';
+import { searchDesign } from '../../../core/authoring/design/search/search-design.ts';
+import { ProgramError } from '../../../core/authoring/sandbox/program-error.ts';
+import { openSandbox, type Sandbox } from '../../../core/authoring/sandbox/sandbox.ts';
+import type { Design } from '../../../core/authoring/design/design.ts';
 import { compileQuickJs } from '../../sandbox/compile-quickjs.ts';
 import { onJob } from '../../worker.ts';
 import type { RealReply } from './real-reply.ts';

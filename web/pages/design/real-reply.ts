@@ -1,6 +1,6 @@
-import type { Comparison } from '../../../core/check/comparison.ts';
-import type { Design } from '../../../core/design/design.ts';
-import { judgeRealDesign } from '../../../core/design/real/judge-real-design.ts';
+import type { Comparison } from '../../../core/analysis/check/comparison.ts';
+import type { Design } from '../../../core/authoring/design/design.ts';
+import { judgeRealDesign } from '../../../core/authoring/design/real/judge-real-design.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { writtenReply, type MistakeReply, type WrittenReply } from './replies.ts';
 

@@ -1,10 +1,10 @@
 /** What the worker sends to the page. Traces stay behind: they are large, and the page needs only their diagrams. */
-import type { CaseRun, Design, DesignDiagnostic, DesignRun } from '../../../core/design/design.ts';
-import { designSequence } from '../../../core/design/diagram/design-sequence.ts';
-import { logsOf } from '../../../core/design/logs-of.ts';
-import type { DesignCounterexample, DesignSearch } from '../../../core/design/search/search-design.ts';
-import { excerptAtRow } from '../../../core/frame/sequence/excerpt.ts';
-import type { Sequence } from '../../../core/frame/sequence/sequence.ts';
+import type { CaseRun, Design, DesignDiagnostic, DesignRun } from '../../../core/authoring/design/design.ts';
+import { designSequence } from '../../../core/authoring/design/diagram/design-sequence.ts';
+import { logsOf } from '../../../core/authoring/design/logs-of.ts';
+import type { DesignCounterexample, DesignSearch } from '../../../core/authoring/design/search/search-design.ts';
+import { excerptAtRow } from '../../../core/pictures/frame/sequence/excerpt.ts';
+import type { Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 
 export interface DesignJob {

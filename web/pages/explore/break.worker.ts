@@ -1,5 +1,5 @@
-import { search } from '../../../core/search/search.ts';
-import { decisionsOf } from '../../../core/search/candidates.ts';
+import { search } from '../../../core/analysis/search/search.ts';
+import { decisionsOf } from '../../../core/analysis/search/candidates.ts';
 import { choose, findLesson, linkTo, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { subjectOf } from '../../../lessons/kit/search-subject.ts';

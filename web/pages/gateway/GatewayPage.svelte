@@ -2,7 +2,7 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { KnobTurn } from '../../../core/scenario/decision.ts';
+  import type { KnobTurn } from '../../../core/simulator/scenario/decision.ts';
   import {
     game as card,
     incidents,

@@ -1,6 +1,6 @@
 <!-- The day's score, the costliest incident, and the scores of other strategies. -->
 <script lang="ts">
-  import type { KnobTurn } from '../../../core/scenario/decision.ts';
+  import type { KnobTurn } from '../../../core/simulator/scenario/decision.ts';
   import { formatCount } from '../../../core/text/count.ts';
   import { movesOf } from '../../../lessons/extras/gateway/rules.ts';
   import { dayFigure } from '../../../lessons/extras/gateway/day-figure.ts';

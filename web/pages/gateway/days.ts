@@ -1,5 +1,5 @@
-import type { Replay } from '../../../core/play/replay.ts';
-import type { KnobTurn } from '../../../core/scenario/decision.ts';
+import type { Replay } from '../../../core/simulator/play/replay.ts';
+import type { KnobTurn } from '../../../core/simulator/scenario/decision.ts';
 import { endMs, formatMoves, movesOf, parseMoves } from '../../../lessons/extras/gateway/rules.ts';
 import { scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 import { readStored, writeStored } from '../../storage/storage.ts';

@@ -2,7 +2,7 @@ import { emptyLoad } from '../../../lessons/extras/gateway/load.ts';
 import { incidents, parseMoves, roundEndMs, endMs, withOpeningMove } from '../../../lessons/extras/gateway/rules.ts';
 import type { GameIncident, GameSetting } from '../../../lessons/extras/gateway/rules.ts';
 import type { Tally } from '../../../lessons/extras/gateway/tally.ts';
-import type { Replay } from '../../../core/play/replay.ts';
+import type { Replay } from '../../../core/simulator/play/replay.ts';
 import { failureMessage } from '../../worker.ts';
 import { dayUntil } from './days.ts';
 

@@ -1,8 +1,8 @@
 <!-- The result if there are only client logs: why the clients lost their sessions, and which files to add. -->
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { DiagnosedClient } from '../../../core/incident/client-log/diagnose.ts';
-  import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from '../../../core/incident/client-log/summary.ts';
+  import type { DiagnosedClient } from '../../../core/incidents/client-log/diagnose.ts';
+  import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from '../../../core/incidents/client-log/summary.ts';
   import QuotedErrors from '../../search/QuotedErrors.svelte';
   import OpenFiles from './OpenFiles.svelte';
 

@@ -1,9 +1,9 @@
 <!-- The report on one lock: the summary, the figure, a short timeline, and what isn’t known. -->
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { Unmatched } from '../../../core/incident/match-clients.ts';
-  import { incidentSvg } from '../../../core/incident/picture.ts';
-  import { reportLines } from '../../../core/incident/report.ts';
+  import type { Unmatched } from '../../../core/incidents/match-clients.ts';
+  import { incidentSvg } from '../../../core/incidents/picture.ts';
+  import { reportLines } from '../../../core/incidents/report.ts';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
   import Figure from '../../figure/Figure.svelte';
   import { copyText } from '../../storage/clipboard.ts';

@@ -1,4 +1,4 @@
-import { type IncidentDrawing, drawIncident } from '../../../core/incident/drawing.ts';
+import { type IncidentDrawing, drawIncident } from '../../../core/incidents/drawing.ts';
 import {
   classifyFiles,
   hasHistory,
@@ -8,12 +8,12 @@ import {
   skippedIn,
   whyNoIncidents,
   whyNoHistory,
-} from '../../../core/incident/sources.ts';
-import type { DiagnosedClient } from '../../../core/incident/client-log/diagnose.ts';
-import type { Unmatched } from '../../../core/incident/match-clients.ts';
-import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
-import { type NamedFile, Unreadable } from '../../../core/incident/files.ts';
-import { fewNotes, type IncidentTopic } from '../../../core/incident/wording.ts';
+} from '../../../core/incidents/sources.ts';
+import type { DiagnosedClient } from '../../../core/incidents/client-log/diagnose.ts';
+import type { Unmatched } from '../../../core/incidents/match-clients.ts';
+import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incidents/report.ts';
+import { type NamedFile, Unreadable } from '../../../core/incidents/files.ts';
+import { fewNotes, type IncidentTopic } from '../../../core/incidents/wording.ts';
 
 /** The name of pasted lines, and of the client that wrote them. */
 export const pasted = 'client (pasted)';

@@ -1,9 +1,9 @@
 /** Reads dropped files off the main thread: a gigabyte of log takes seconds. Nothing leaves the browser. */
-import { openFiles } from '../../../core/archive/open-files.ts';
-import type { EntryStore, StoredFile } from '../../../core/archive/stored-file.ts';
-import { Unreadable } from '../../../core/incident/files.ts';
-import type { DiagnosedClient } from '../../../core/incident/client-log/diagnose.ts';
-import type { Unmatched } from '../../../core/incident/match-clients.ts';
+import { openFiles } from '../../../core/incidents/archive/open-files.ts';
+import type { EntryStore, StoredFile } from '../../../core/incidents/archive/stored-file.ts';
+import { Unreadable } from '../../../core/incidents/files.ts';
+import type { DiagnosedClient } from '../../../core/incidents/client-log/diagnose.ts';
+import type { Unmatched } from '../../../core/incidents/match-clients.ts';
 import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
 import { onJob } from '../../worker.ts';
 import { type IncidentAnswer, openIncident, type IncidentView, type LocationSummary } from './answer.ts';

@@ -1,6 +1,6 @@
 <!-- When the key events happen in a real run and in its simulation, and what may explain a difference. -->
 <script lang="ts">
-  import type { Comparison } from '../../../core/check/comparison.ts';
+  import type { Comparison } from '../../../core/analysis/check/comparison.ts';
   import { formatClock } from '../../../core/text/duration.ts';
 
   const { comparison }: { comparison: Comparison } = $props();

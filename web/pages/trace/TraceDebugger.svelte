@@ -1,7 +1,7 @@
 <!-- The debugger for a recorded run, and for the simulation of a real one. It offers no faults: a recording can’t react to them. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { isRealRun } from '../../../core/fence/label-real.ts';
+  import { isRealRun } from '../../../core/embedding/fence/label-real.ts';
   import CursorFigure from '../../debugger/CursorFigure.svelte';
   import Debugger from '../../debugger/Debugger.svelte';
   import { Debugging } from '../../debugger/debugging.svelte.ts';

@@ -1,4 +1,4 @@
-import { simulate } from '../../../core/sim/simulate.ts';
+import { simulate } from '../../../core/simulator/sim/simulate.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { choose, editionOf, linkTo, requestOfTrace } from '../../../lessons/kit/choose.ts';
 import { compareLessonRuns, simulationFor } from '../../../lessons/kit/compare-runs.ts';

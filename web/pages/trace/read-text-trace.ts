@@ -1,10 +1,10 @@
-import { reopenText } from '../../../core/fence/reopen-text.ts';
-import { textRun } from '../../../core/fence/text-run.ts';
-import { compareTextRuns } from '../../../core/language/compare-runs.ts';
-import { run, type TextRun } from '../../../core/language/index.ts';
-import { coverageOf } from '../../../core/language/judge/untested.ts';
-import { annotateSteps, stagedRunOfText } from '../../../core/language/stage.ts';
-import { debuggedRun } from '../../../core/stage/debugged-run.ts';
+import { reopenText } from '../../../core/embedding/fence/reopen-text.ts';
+import { textRun } from '../../../core/embedding/fence/text-run.ts';
+import { compareTextRuns } from '../../../core/authoring/language/compare-runs.ts';
+import { run, type TextRun } from '../../../core/authoring/language/index.ts';
+import { coverageOf } from '../../../core/authoring/language/judge/untested.ts';
+import { annotateSteps, stagedRunOfText } from '../../../core/authoring/language/stage.ts';
+import { debuggedRun } from '../../../core/pictures/stage/debugged-run.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { textFragment } from '../../address/text-link.ts';
 import type { ShownRun, TraceReading } from './opened-trace.ts';

@@ -1,5 +1,5 @@
-import { checkDrawable } from '../../../core/fence/check-drawable.ts';
-import { isRealRun } from '../../../core/fence/label-real.ts';
+import { checkDrawable } from '../../../core/embedding/fence/check-drawable.ts';
+import { isRealRun } from '../../../core/embedding/fence/label-real.ts';
 import { onJob } from '../../worker.ts';
 import type { TraceReply } from './opened-trace.ts';
 import { readTraceFile } from './read-trace-file.ts';

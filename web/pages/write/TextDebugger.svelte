@@ -1,7 +1,7 @@
 <!-- The debugger for the reader’s text. A fault adds its sentence to the text. -->
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte';
-  import type { Decision } from '../../../core/scenario/decision.ts';
+  import type { Decision } from '../../../core/simulator/scenario/decision.ts';
   import type { TextPlace } from '../../address/text-link.ts';
   import Debugger from '../../debugger/Debugger.svelte';
   import { Debugging } from '../../debugger/debugging.svelte.ts';

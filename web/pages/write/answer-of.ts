@@ -1,10 +1,10 @@
-import { coverageOf } from '../../../core/language/judge/untested.ts';
-import { verdictOf } from '../../../core/language/judge/verdict.ts';
-import { findMappedFault } from '../../../core/language/parse/convert-faults.ts';
-import type { TextRun } from '../../../core/language/run.ts';
+import { coverageOf } from '../../../core/authoring/language/judge/untested.ts';
+import { verdictOf } from '../../../core/authoring/language/judge/verdict.ts';
+import { findMappedFault } from '../../../core/authoring/language/parse/convert-faults.ts';
+import type { TextRun } from '../../../core/authoring/language/run.ts';
 import { firstAnswer, type TextAnswer } from './first-answer.ts';
 
-export { judgeRun } from '../../../core/language/run.ts';
+export { judgeRun } from '../../../core/authoring/language/run.ts';
 
 /** The figure with its verdict. */
 export function answerOf(text: string, result: TextRun): TextAnswer {

@@ -1,12 +1,12 @@
-import { assumptionsOf } from '../../../core/language/assumptions.ts';
-import { controlsIn } from '../../../core/language/edit/index.ts';
-import { parse, run, type TextRun } from '../../../core/language/index.ts';
-import type { Diagnostic } from '../../../core/language/parse/diagnostic.ts';
+import { assumptionsOf } from '../../../core/authoring/language/assumptions.ts';
+import { controlsIn } from '../../../core/authoring/language/edit/index.ts';
+import { parse, run, type TextRun } from '../../../core/authoring/language/index.ts';
+import type { Diagnostic } from '../../../core/authoring/language/parse/diagnostic.ts';
 import { findFix } from './fix.ts';
 import { answerOf } from './answer-of.ts';
 import type { TextAnswer } from './first-answer.ts';
 
-export { prepareFor } from '../../../core/language/index.ts';
+export { prepareFor } from '../../../core/authoring/language/index.ts';
 
 /** @returns the answer, and a generator for the parts that take more runs. It yields often, so that a newer text can interrupt it. */
 export function answerText(text: string): { answer: TextAnswer; more: Generator<Partial<TextAnswer>> } {

@@ -1,4 +1,4 @@
-import { breaking } from '../../../core/language/search-faults.ts';
+import { breaking } from '../../../core/authoring/language/search-faults.ts';
 import { serveSearch } from './look-through.ts';
 
 serveSearch(breaking);

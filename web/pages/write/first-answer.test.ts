@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runLazily } from '../../../core/language/lazy.ts';
+import { runLazily } from '../../../core/authoring/language/lazy.ts';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { answerText } from './answer.ts';
 import { answerOf, judgeRun } from './answer-of.ts';

@@ -1,10 +1,10 @@
-import type { TextRun } from '../../../core/language/run.ts';
-import type { Untested } from '../../../core/language/judge/untested.ts';
-import type { Verdict } from '../../../core/language/judge/verdict.ts';
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import type { Diagnostic } from '../../../core/language/parse/diagnostic.ts';
-import type { Assumption } from '../../../core/language/assumptions.ts';
-import type { Control } from '../../../core/language/edit/index.ts';
+import type { TextRun } from '../../../core/authoring/language/run.ts';
+import type { Untested } from '../../../core/authoring/language/judge/untested.ts';
+import type { Verdict } from '../../../core/authoring/language/judge/verdict.ts';
+import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import type { Diagnostic } from '../../../core/authoring/language/parse/diagnostic.ts';
+import type { Assumption } from '../../../core/authoring/language/assumptions.ts';
+import type { Control } from '../../../core/authoring/language/edit/index.ts';
 import type { Fix } from './fix.ts';
 
 /** Everything the page shows for a text. Plain data, since a worker computes it. */

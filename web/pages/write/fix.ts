@@ -1,9 +1,9 @@
-import { run, type TextRun } from '../../../core/language/index.ts';
-import type { Counter } from '../../../core/language/parse/events.ts';
-import { isHarm, overloadRemedies, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
-import { verdictOf } from '../../../core/language/judge/verdict.ts';
-import type { Script } from '../../../core/language/parse/script.ts';
-import { formatTime, tokenize } from '../../../core/language/parse/tokens.ts';
+import { run, type TextRun } from '../../../core/authoring/language/index.ts';
+import type { Counter } from '../../../core/authoring/language/parse/events.ts';
+import { isHarm, overloadRemedies, remediesFor, withSentence } from '../../../core/authoring/language/judge/remedies.ts';
+import { verdictOf } from '../../../core/authoring/language/judge/verdict.ts';
+import type { Script } from '../../../core/authoring/language/parse/script.ts';
+import { formatTime, tokenize } from '../../../core/authoring/language/parse/tokens.ts';
 
 /** A changed text whose expectations all hold. */
 export interface Fix {

@@ -1,4 +1,4 @@
-import { runLazily } from '../../../core/language/lazy.ts';
+import { runLazily } from '../../../core/authoring/language/lazy.ts';
 import { nextTask, onJob } from '../../worker.ts';
 import { firstAnswer, type TextAnswer } from './first-answer.ts';
 

@@ -1,6 +1,6 @@
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { svgFile, timelineDrawing } from '../../../core/frame/figure/in-page.ts';
-import { markupOf } from '../../../core/frame/figure/svg.ts';
+import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import { svgFile, timelineDrawing } from '../../../core/pictures/frame/figure/in-page.ts';
+import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
 import { download, fileNameOf } from '../../views/share/download.ts';
 
 export function savePicture(figure: Figure, title: string | undefined): void {

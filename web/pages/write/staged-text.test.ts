@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { run } from '../../../core/language/index.ts';
-import { textWithDecision } from '../../../core/language/offer-faults.ts';
+import { run } from '../../../core/authoring/language/index.ts';
+import { textWithDecision } from '../../../core/authoring/language/offer-faults.ts';
 import { messageNames } from '../../../core/trace/message-names.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';

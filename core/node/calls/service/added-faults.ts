@@ -1,13 +1,13 @@
 /** Faults that a test injects become lines of the text, so that the trace replays without the test. */
-import { shortestKillMs } from '../../../language/build/check-overload.ts';
-import { participantsOf } from '../../../language/build/participants.ts';
-import { parseFaultSentence } from '../../../language/parse/faults.ts';
-import { parseText } from '../../../language/parse/parse-text.ts';
-import { ParseError } from '../../../language/parse/diagnostic.ts';
-import { limits } from '../../../language/parse/limits.ts';
-import { parseSentence } from '../../../language/parse/parse-sentence.ts';
-import { findPeriod } from '../../../language/parse/period.ts';
-import { normalizedLines, splitSentences, tokenize } from '../../../language/parse/tokens.ts';
+import { shortestKillMs } from '../../../authoring/language/build/check-overload.ts';
+import { participantsOf } from '../../../authoring/language/build/participants.ts';
+import { parseFaultSentence } from '../../../authoring/language/parse/faults.ts';
+import { parseText } from '../../../authoring/language/parse/parse-text.ts';
+import { ParseError } from '../../../authoring/language/parse/diagnostic.ts';
+import { limits } from '../../../authoring/language/parse/limits.ts';
+import { parseSentence } from '../../../authoring/language/parse/parse-sentence.ts';
+import { findPeriod } from '../../../authoring/language/parse/period.ts';
+import { normalizedLines, splitSentences, tokenize } from '../../../authoring/language/parse/tokens.ts';
 import { formatValue } from '../../client/arguments.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 

@@ -1,9 +1,9 @@
 /** A server sees requests, but not who sent them, which are retries, or when a caller gives up. */
-import { chargesOf } from '../../../facts/charges.ts';
-import type { Interval } from '../../../facts/steps.ts';
-import { countsCharges } from '../../../language/own-code/calls-verdict.ts';
-import { eventsIn, type Expectation } from '../../../language/parse/script.ts';
-import type { TextRun } from '../../../language/run.ts';
+import { chargesOf } from '../../../analysis/facts/charges.ts';
+import type { Interval } from '../../../analysis/facts/steps.ts';
+import { countsCharges } from '../../../authoring/language/own-code/calls-verdict.ts';
+import { eventsIn, type Expectation } from '../../../authoring/language/parse/script.ts';
+import type { TextRun } from '../../../authoring/language/run.ts';
 import type { OwnCode } from '../../../trace/record.ts';
 
 export interface ServedCall {

@@ -1,7 +1,7 @@
 /** Puts a `ServedRun` behind an HTTP port, on a real clock that starts with the first request. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setImmediate, setTimeout as delay } from 'node:timers/promises';
-import { defaultSeed } from '../../../search/opponent.ts';
+import { defaultSeed } from '../../../analysis/search/opponent.ts';
 import { listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import { HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';

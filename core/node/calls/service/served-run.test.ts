@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { verdictOfCalls } from '../../../language/own-code/calls-verdict.ts';
-import { storyOf } from '../../../language/own-code/story.ts';
+import { verdictOfCalls } from '../../../authoring/language/own-code/calls-verdict.ts';
+import { storyOf } from '../../../authoring/language/own-code/story.ts';
 import { HttpAnswer } from '../http-answer.ts';
 import { ServedRun, type ServedRequest } from './served-run.ts';
 

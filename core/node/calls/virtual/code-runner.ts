@@ -1,7 +1,7 @@
 /** Runs code against a text, and refuses runs whose result could be due to the stand-in. */
-import type { CallsPlan } from '../../../language/own-code/calls-run.ts';
-import { playCalls } from '../../../language/own-code/play-calls.ts';
-import type { TextRun } from '../../../language/run.ts';
+import type { CallsPlan } from '../../../authoring/language/own-code/calls-run.ts';
+import { playCalls } from '../../../authoring/language/own-code/play-calls.ts';
+import type { TextRun } from '../../../authoring/language/run.ts';
 import type { Trace } from '../../../trace/record.ts';
 import type { ServiceRequest } from '../request-log.ts';
 import type { LoggedRun } from '../result.ts';

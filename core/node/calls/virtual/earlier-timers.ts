@@ -5,9 +5,9 @@
  * Limitation: a timer that acts in another way, such as an interval that sweeps a table of requests, goes unnoticed.
  */
 import { isPromise } from 'node:util/types';
-import { callOutcomes } from '../../../facts/overload.ts';
-import { eventsIn } from '../../../language/parse/script.ts';
-import type { TextRun } from '../../../language/run.ts';
+import { callOutcomes } from '../../../analysis/facts/overload.ts';
+import { eventsIn } from '../../../authoring/language/parse/script.ts';
+import type { TextRun } from '../../../authoring/language/run.ts';
 import { divert } from './sandbox.ts';
 import { realTimeoutsMs } from './saved-clocks.ts';
 import { redefine, scopeOf, type GlobalPatch, type ScopeOwner } from './scope.ts';

@@ -1,6 +1,6 @@
 /** Draws Node's random numbers from the run's seed. */
 import nodeCrypto from 'node:crypto';
-import type { Draw } from '../../../sim/server/streams.ts';
+import type { Draw } from '../../../simulator/sim/server/streams.ts';
 import { divert } from './sandbox.ts';
 import type { GlobalPatch } from './scope.ts';
 

@@ -1,8 +1,8 @@
 /** Runs code as often as a verdict needs. */
 import timers from 'node:timers/promises';
-import { verdictOfCalls, whySpoiled } from '../../../language/own-code/calls-verdict.ts';
-import type { TextRun } from '../../../language/run.ts';
-import { defaultSeed } from '../../../search/opponent.ts';
+import { verdictOfCalls, whySpoiled } from '../../../authoring/language/own-code/calls-verdict.ts';
+import type { TextRun } from '../../../authoring/language/run.ts';
+import { defaultSeed } from '../../../analysis/search/opponent.ts';
 import type { RequestList } from '../request-log.ts';
 import { notTested, resultOf, type CallsResult, type LoggedRun } from '../result.ts';
 import { searchCalls } from '../search.ts';

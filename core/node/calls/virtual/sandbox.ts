@@ -1,7 +1,7 @@
 /** What the code under test has in one run: a clock, random numbers and a way to the service. */
 import timers from 'node:timers/promises';
 import { createClock, type Clock } from '@sinonjs/fake-timers';
-import { streams, type Draw } from '../../../sim/server/streams.ts';
+import { streams, type Draw } from '../../../simulator/sim/server/streams.ts';
 import type { ResponseSink } from '../http-answer.ts';
 import type { ServiceRequest } from '../request-log.ts';
 import { RealWork } from './real-work.ts';

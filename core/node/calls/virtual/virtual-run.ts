@@ -1,9 +1,9 @@
 /** One run: the code and the simulation take turns on the sandbox's clock. */
 import { constants } from 'node:os';
-import { callOfTry } from '../../../facts/overload.ts';
-import { httpStatusOf, type ConnectionError } from '../../../facts/requests.ts';
-import { CallsRun, type CallsEvent, type CallsPlan, type CodeState } from '../../../language/own-code/calls-run.ts';
-import { withOwnCode } from '../../../language/own-code/play-calls.ts';
+import { callOfTry } from '../../../analysis/facts/overload.ts';
+import { httpStatusOf, type ConnectionError } from '../../../analysis/facts/requests.ts';
+import { CallsRun, type CallsEvent, type CallsPlan, type CodeState } from '../../../authoring/language/own-code/calls-run.ts';
+import { withOwnCode } from '../../../authoring/language/own-code/play-calls.ts';
 import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';

@@ -4,9 +4,9 @@
  *
  * Source: Curator's `LockInternals.internalLockLoop`.
  */
-import type { Ephemeral, EphemeralQueue } from '../../../incident/ephemeral.ts';
-import { waitingIn } from '../../../incident/no-loss-headline.ts';
-import { isCuratorReader, isCuratorWriter } from '../../../incident/znode-paths.ts';
+import type { Ephemeral, EphemeralQueue } from '../../../incidents/ephemeral.ts';
+import { waitingIn } from '../../../incidents/no-loss-headline.ts';
+import { isCuratorReader, isCuratorWriter } from '../../../incidents/znode-paths.ts';
 import type { LoggedChange } from '../../../zk/disk/transaction.ts';
 import type { Request } from '../../../zk/messages.ts';
 import { parentOf } from '../../../zk/paths.ts';

@@ -1,4 +1,4 @@
-import { expandFault, isServer, partiesOf, serverNames, type Fault } from '../../../scenario/faults.ts';
+import { expandFault, isServer, partiesOf, serverNames, type Fault } from '../../../simulator/scenario/faults.ts';
 import type { Cluster } from '../serve.ts';
 import type { ServedFault } from './fault-script.ts';
 

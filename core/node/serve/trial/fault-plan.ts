@@ -1,4 +1,4 @@
-import { classifyTarget } from '../../../scenario/faults.ts';
+import { classifyTarget } from '../../../simulator/scenario/faults.ts';
 import { suggestOrList } from '../../../text/did-you-mean.ts';
 import type { Request } from '../../../zk/messages.ts';
 import { announcedName } from '../../wire/client-name.ts';

@@ -1,8 +1,8 @@
-import type { Finding } from '../../../check/verdict.ts';
-import type { Proposal } from '../../../sim/changes/proposal.ts';
-import type { Txn } from '../../../sim/tree/txn.ts';
-import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { isCuratorWriter } from '../../../incident/znode-paths.ts';
+import type { Finding } from '../../../analysis/check/verdict.ts';
+import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
+import type { Txn } from '../../../simulator/sim/tree/txn.ts';
+import type { Ephemeral } from '../../../incidents/ephemeral.ts';
+import { isCuratorWriter } from '../../../incidents/znode-paths.ts';
 import { checkCoverage, type CheckCoverage, type CheckPaths } from './check-coverage.ts';
 import type { CuratorReader } from './curator-readers.ts';
 import type { Journal } from './journal.ts';

@@ -1,4 +1,4 @@
-import { queuePosition } from '../../../incident/znode-paths.ts';
+import { queuePosition } from '../../../incidents/znode-paths.ts';
 import type { Request } from '../../../zk/messages.ts';
 
 const mostPaths = 10_000;

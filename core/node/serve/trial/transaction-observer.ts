@@ -1,8 +1,8 @@
-import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { EphemeralTracker } from '../../../incident/ephemeral-tracker.ts';
-import { incidentsIn, type Incident } from '../../../incident/incident.ts';
-import type { Proposal } from '../../../sim/changes/proposal.ts';
-import type { Txn } from '../../../sim/tree/txn.ts';
+import type { Ephemeral } from '../../../incidents/ephemeral.ts';
+import { EphemeralTracker } from '../../../incidents/ephemeral-tracker.ts';
+import { incidentsIn, type Incident } from '../../../incidents/incident.ts';
+import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
+import type { Txn } from '../../../simulator/sim/tree/txn.ts';
 import type { LoggedChange } from '../../../zk/disk/transaction.ts';
 import { fromBase64 } from '../../../zk/base64.ts';
 import type { MultiOp, Request } from '../../../zk/messages.ts';

@@ -1,6 +1,6 @@
 /** Finds the events with which each holding of a checked lock begins and ends. */
-import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { locationsIn } from '../../../incident/locations.ts';
+import type { Ephemeral } from '../../../incidents/ephemeral.ts';
+import { locationsIn } from '../../../incidents/locations.ts';
 import type { Cluster } from '../serve.ts';
 import type { TrialEvent } from './journal.ts';
 import { isAtOrBelow } from './path-pattern.ts';

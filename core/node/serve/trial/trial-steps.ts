@@ -1,8 +1,8 @@
 /** A trial as a sequence diagram that can be stepped through. */
-import { svgInPage } from '../../../frame/figure/in-page.ts';
-import type { Sequence, SequenceRow } from '../../../frame/sequence/sequence.ts';
-import { sequenceDrawings } from '../../../frame/sequence/sequence-drawing.ts';
-import { queuePosition } from '../../../incident/znode-paths.ts';
+import { svgInPage } from '../../../pictures/frame/figure/in-page.ts';
+import type { Sequence, SequenceRow } from '../../../pictures/frame/sequence/sequence.ts';
+import { sequenceDrawings } from '../../../pictures/frame/sequence/sequence-drawing.ts';
+import { queuePosition } from '../../../incidents/znode-paths.ts';
 import { formatClock } from '../../../text/duration.ts';
 import { capitalize } from '../../../text/sentence.ts';
 import { steppablePage } from '../../docs/steppable-page.ts';

@@ -1,7 +1,7 @@
 /** Three callers share a breaker, under various rules, in front of a service that may hang or fail. */
 
 import { breakerFigure } from '../../../circuit-breaker/lanes.ts';
-import { named } from '../../../../core/cast/groups.ts';
+import { named } from '../../../../core/simulator/cast/groups.ts';
 import {
   breakerAsWritten,
   breakerCorrected,
@@ -9,8 +9,8 @@ import {
   type BreakerRules,
 } from '../../../../core/machines/breaker/rules.ts';
 import { libraries } from '../../../../core/machines/breaker/libraries.ts';
-import { type Scenario, startCue } from '../../../../core/scenario/scenario.ts';
-import { behindBreaker } from '../../../../core/cast/breaker.ts';
+import { type Scenario, startCue } from '../../../../core/simulator/scenario/scenario.ts';
+import { behindBreaker } from '../../../../core/simulator/cast/breaker.ts';
 import { count, ms } from '../../../kit/knobs.ts';
 import { breakerOutcome } from '../../../circuit-breaker/outcome.ts';
 import { serviceKnobs, unwell } from '../outage.ts';

@@ -1,9 +1,9 @@
 /** A cache with a fast store in front of a slow source: as written, as intended, and corrected. */
 
 import { count, ms } from '../../../kit/knobs.ts';
-import { named } from '../../../../core/cast/groups.ts';
-import { callsTo } from '../../../../core/facts/calls.ts';
-import { outageCues } from '../../../../core/cast/breaker.ts';
+import { named } from '../../../../core/simulator/cast/groups.ts';
+import { callsTo } from '../../../../core/analysis/facts/calls.ts';
+import { outageCues } from '../../../../core/simulator/cast/breaker.ts';
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { breakerCorrected } from '../../../../core/machines/breaker/rules.ts';
 import { breakerMachine } from '../../../../core/machines/breaker/breaker.ts';
@@ -17,9 +17,9 @@ import {
 import { cacheMachine } from '../../../../core/machines/cache/cache.ts';
 import { endpointCallMachine } from '../../../../core/machines/calls/endpoint-call.ts';
 import { flakyServiceMachine } from '../../../../core/machines/workload/flaky-service.ts';
-import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { networkKnobs, setOf, staged, tally } from '../set.ts';
-import { activityLane } from '../../../../core/lanes/states.ts';
+import { activityLane } from '../../../../core/pictures/lanes/states.ts';
 
 const knobs = {
   reads: count('Reads', 60, { min: 1, max: 1000 }, 'reads'),

@@ -10,8 +10,8 @@ import {
 } from '../../../../core/machines/stack/layers.ts';
 import type { Quota } from '../../../../core/machines/limit/limiter-quota.ts';
 import type { Layer } from '../../../../core/machines/stack/stack.ts';
-import type { Scenario } from '../../../../core/scenario/scenario.ts';
-import { model } from '../../../../core/cast/zookeeper.ts';
+import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
+import { model } from '../../../../core/simulator/cast/zookeeper.ts';
 import { networkKnobs, setOf, callerOutcomes } from '../set.ts';
 import { callKnobs, callLanes, stacked } from '../stacks.ts';
 

@@ -1,13 +1,13 @@
 /** Workers that share a lock and write to the resource it protects. */
 
-import { actorsFor } from '../../../../core/cast/groups.ts';
-import { kazooLockHolder, lockHolder, resource } from '../../../../core/cast/zookeeper.ts';
-import { stepsInto } from '../../../../core/facts/steps.ts';
-import { bothHold } from '../../../../core/lanes/bands.ts';
-import { beliefs } from '../../../../core/lanes/beliefs.ts';
-import { lock } from '../../../../core/lanes/lock.ts';
-import { stored } from '../../../../core/lanes/stored.ts';
-import { type Scenario, startCue } from '../../../../core/scenario/scenario.ts';
+import { actorsFor } from '../../../../core/simulator/cast/groups.ts';
+import { kazooLockHolder, lockHolder, resource } from '../../../../core/simulator/cast/zookeeper.ts';
+import { stepsInto } from '../../../../core/analysis/facts/steps.ts';
+import { bothHold } from '../../../../core/pictures/lanes/bands.ts';
+import { beliefs } from '../../../../core/pictures/lanes/beliefs.ts';
+import { lock } from '../../../../core/pictures/lanes/lock.ts';
+import { stored } from '../../../../core/pictures/lanes/stored.ts';
+import { type Scenario, startCue } from '../../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms, sessionTimeoutKnob } from '../../../kit/knobs.ts';
 import { inWords, topic, who } from '../../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../../kit/outcome/outcome.ts';

@@ -1,15 +1,15 @@
 /** Payment handlers that get duplicate requests. They either check, charge and store, or claim the key first. */
 
-import { actorsFor, named } from '../../../../core/cast/groups.ts';
+import { actorsFor, named } from '../../../../core/simulator/cast/groups.ts';
 import type { Actors } from '../../../../core/kernel/actor.ts';
 import { chargeMachine } from '../../../../core/machines/idempotency/charge.ts';
 import { idempotencyAsWrittenMachine } from '../../../../core/machines/idempotency/as-written.ts';
 import { idempotencyDefaults, idempotencyMachine } from '../../../../core/machines/idempotency/idempotency.ts';
 import { idempotencyStoreMachine } from '../../../../core/machines/idempotency/store.ts';
-import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../../../kit/knobs.ts';
 import { networkKnobs, setOf, staged } from '../set.ts';
-import { activityLane } from '../../../../core/lanes/states.ts';
+import { activityLane } from '../../../../core/pictures/lanes/states.ts';
 import { chargeCount } from '../../../kit/outcome/calls.ts';
 
 const knobs = {

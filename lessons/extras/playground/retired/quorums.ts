@@ -1,17 +1,17 @@
 /** Operations on several nodes: the published rollback, a register that repairs forward, and a saga that undoes by id. */
 
-import { actorsFor, named } from '../../../../core/cast/groups.ts';
+import { actorsFor, named } from '../../../../core/simulator/cast/groups.ts';
 import { quorumAsWrittenMachine } from '../../../../core/machines/quorum/as-written.ts';
 import { quorumReplicaMachine, type Reaction } from '../../../../core/machines/quorum/replica.ts';
 import { registerReplicaMachine } from '../../../../core/machines/quorum/register-replica.ts';
 import { registerMachine } from '../../../../core/machines/quorum/register.ts';
 import { sagaReplicaMachine } from '../../../../core/machines/quorum/saga-replica.ts';
 import { sagaMachine } from '../../../../core/machines/quorum/saga.ts';
-import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../../../kit/knobs.ts';
 import { networkKnobs, setOf, staged, tally } from '../set.ts';
-import { activityLane } from '../../../../core/lanes/states.ts';
-import { stepsWith } from '../../../../core/facts/steps.ts';
+import { activityLane } from '../../../../core/pictures/lanes/states.ts';
+import { stepsWith } from '../../../../core/analysis/facts/steps.ts';
 
 const knobs = {
   nodes: count('Nodes', 3, { min: 3, max: 7 }),

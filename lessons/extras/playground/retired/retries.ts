@@ -1,7 +1,7 @@
 /** Ways to handle a failed call: no retry, the published retry, the corrected one, and related policies. */
 
-import { flakyService } from '../../../../core/cast/breaker.ts';
-import { service } from '../../../../core/lanes/calls.ts';
+import { flakyService } from '../../../../core/simulator/cast/breaker.ts';
+import { service } from '../../../../core/pictures/lanes/calls.ts';
 import { kazoo211, kazoo28 } from '../../../../core/machines/retry/kazoo-presets.ts';
 import {
   endpointLayer,
@@ -13,7 +13,7 @@ import {
 } from '../../../../core/machines/stack/layers.ts';
 import { asWritten, corrected, transientErrors, type RetryPolicy } from '../../../../core/machines/retry/policy.ts';
 import type { Layer } from '../../../../core/machines/stack/stack.ts';
-import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../../../kit/knobs.ts';
 import { serviceKnobs, unwell } from '../outage.ts';
 import { networkKnobs, setOf, callerOutcomes } from '../set.ts';

@@ -1,11 +1,11 @@
 /** Clients without a recipe: how each library handles its connection, and how servers agree. */
 
 import { count, ms } from '../../../kit/knobs.ts';
-import { actorsFor } from '../../../../core/cast/groups.ts';
-import { connection } from '../../../../core/lanes/session.ts';
+import { actorsFor } from '../../../../core/simulator/cast/groups.ts';
+import { connection } from '../../../../core/pictures/lanes/session.ts';
 import { clientPresets, type ClientPreset } from '../../../../core/machines/session/behaviour.ts';
-import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
-import { sessionActor } from '../../../../core/cast/session.ts';
+import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
+import { sessionActor } from '../../../../core/simulator/cast/session.ts';
 import { expiredSessions, lostConnections } from '../../../kit/outcome/sessions.ts';
 import { networkKnobs, setOf, staged } from '../set.ts';
 

@@ -1,17 +1,17 @@
 /** Workers that list, claim and run tasks stored as znodes: as written, corrected, and with a leader. */
 
 import { count, ms } from '../../../kit/knobs.ts';
-import { actorsFor, named } from '../../../../core/cast/groups.ts';
+import { actorsFor, named } from '../../../../core/simulator/cast/groups.ts';
 import {
   taskRulesAsWritten,
   taskRulesCorrected,
   withEphemeralClaims,
   type TaskRules,
 } from '../../../../core/machines/tasks/task-rules.ts';
-import { type Scenario, startCue } from '../../../../core/scenario/scenario.ts';
-import { fillPool, poolFiller, taskWorker } from '../../../../core/cast/task-pool.ts';
+import { type Scenario, startCue } from '../../../../core/simulator/scenario/scenario.ts';
+import { fillPool, poolFiller, taskWorker } from '../../../../core/simulator/cast/task-pool.ts';
 import { networkKnobs, setOf, staged } from '../set.ts';
-import { activityLane } from '../../../../core/lanes/states.ts';
+import { activityLane } from '../../../../core/pictures/lanes/states.ts';
 import { taskClaims } from '../../../thundering-herd/checks.ts';
 
 const knobs = {

@@ -1,5 +1,5 @@
 /** When a story's captions stand under their boxes. */
-import { isInState, stepsInto, stepsOf } from '../../../../core/facts/steps.ts';
+import { isInState, stepsInto, stepsOf } from '../../../../core/analysis/facts/steps.ts';
 import type { CaptionLifetime, ScriptCaption } from '../../story/story.ts';
 import { ifItHappens, type PickedRun, type RunMoment } from './picked-run.ts';
 

@@ -1,5 +1,5 @@
 import { range } from '../../../../core/collections/range.ts';
-import { followsAtOnce } from '../../../../core/facts/messages.ts';
+import { followsAtOnce } from '../../../../core/analysis/facts/messages.ts';
 import type { Trace, TraceHeader } from '../../../../core/trace/record.ts';
 import { defaultKnobs } from '../../knobs.ts';
 import type { Lesson } from '../../lesson.ts';

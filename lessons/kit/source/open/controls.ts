@@ -1,12 +1,12 @@
-import type { Tone } from '../../../../core/frame/figure/figure.ts';
+import type { Tone } from '../../../../core/pictures/frame/figure/figure.ts';
 import {
   isSameFault,
   matchHeals,
   timeOf,
   type Decision,
   type TimedDecision,
-} from '../../../../core/scenario/decision.ts';
-import type { Fault, UntimedFault } from '../../../../core/scenario/faults.ts';
+} from '../../../../core/simulator/scenario/decision.ts';
+import type { Fault, UntimedFault } from '../../../../core/simulator/scenario/faults.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 
 /** Something that the reader can press. It is plain data, so a page can show it before the simulator has loaded. */

@@ -1,4 +1,4 @@
-import { type Decision, longestPlayMs, parseDecision } from '../../../../core/scenario/decision.ts';
+import { type Decision, longestPlayMs, parseDecision } from '../../../../core/simulator/scenario/decision.ts';
 import { type BeatControl, canMake } from './controls.ts';
 
 /** @throws {RangeError} with a sentence for the reader, if the controls couldn't have made this play. */

@@ -1,6 +1,6 @@
-import { instantAt, setValue, valueAt, type Track } from '../../../../core/frame/stage/track.ts';
-import { tickMs } from '../../../../core/play/replay.ts';
-import type { Scenario } from '../../../../core/scenario/scenario.ts';
+import { instantAt, setValue, valueAt, type Track } from '../../../../core/pictures/frame/stage/track.ts';
+import { tickMs } from '../../../../core/simulator/play/replay.ts';
+import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import type { Feed } from '../../../../core/trace/feed.ts';
 import type { BeatMoment, CodePointers, Primer } from './primer.ts';
 import type { LiveBeat, BeatReply } from '../../story/live-beats.ts';

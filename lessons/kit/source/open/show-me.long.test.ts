@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { formatDecision } from '../../../../core/scenario/decision.ts';
-import { streams } from '../../../../core/sim/server/streams.ts';
+import { formatDecision } from '../../../../core/simulator/scenario/decision.ts';
+import { streams } from '../../../../core/simulator/sim/server/streams.ts';
 import retries from '../../../how-retries-work/primer.ts';
 import { primerModels } from '../../../primer-models.ts';
 import { primers } from '../../../primers.ts';

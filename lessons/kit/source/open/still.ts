@@ -1,10 +1,10 @@
-import type { PageDrawing } from '../../../../core/frame/figure/in-page.ts';
-import { styleRules } from '../../../../core/frame/figure/looks.ts';
-import { describeStage } from '../../../../core/frame/stage/describe.ts';
-import { stageRules } from '../../../../core/frame/stage/looks.ts';
-import { pictureOf } from '../../../../core/frame/stage/picture.ts';
-import { planStage, type StageSize } from '../../../../core/frame/stage/plan.ts';
-import { instantAt } from '../../../../core/frame/stage/track.ts';
+import type { PageDrawing } from '../../../../core/pictures/frame/figure/in-page.ts';
+import { styleRules } from '../../../../core/pictures/frame/figure/looks.ts';
+import { describeStage } from '../../../../core/pictures/frame/stage/describe.ts';
+import { stageRules } from '../../../../core/pictures/frame/stage/looks.ts';
+import { pictureOf } from '../../../../core/pictures/frame/stage/picture.ts';
+import { planStage, type StageSize } from '../../../../core/pictures/frame/stage/plan.ts';
+import { instantAt } from '../../../../core/pictures/frame/stage/track.ts';
 import { BeatPlay } from './beat-play.ts';
 import type { Primer } from './primer.ts';
 import type { LiveBeat } from '../../story/live-beats.ts';

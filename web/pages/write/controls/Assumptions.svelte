@@ -1,7 +1,7 @@
 <!-- What the run assumes where the text is silent. Pressing an assumption writes it into the text, or offers its alternative. -->
 <script lang="ts">
-  import type { Assumption } from '../../../../core/language/assumptions.ts';
-  import type { TextChoice } from '../../../../core/language/edit/index.ts';
+  import type { Assumption } from '../../../../core/authoring/language/assumptions.ts';
+  import type { TextChoice } from '../../../../core/authoring/language/edit/index.ts';
 
   interface Props {
     assumptions: readonly Assumption[];

@@ -1,6 +1,6 @@
 <!-- A list of choices under a word or a button. It isn’t modal: the focus can stay in the field, and typing goes on. -->
 <script lang="ts">
-  import type { TextChoice } from '../../../../core/language/edit/index.ts';
+  import type { TextChoice } from '../../../../core/authoring/language/edit/index.ts';
   import { listId, type OpenList, optionId } from './list.ts';
 
   interface Props {

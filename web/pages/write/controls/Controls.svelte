@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { on } from 'svelte/events';
-  import type { TextChoice, Control } from '../../../../core/language/edit/index.ts';
+  import type { TextChoice, Control } from '../../../../core/authoring/language/edit/index.ts';
   import { failureMessage } from '../../../worker.ts';
   import { caretIn, select } from '../field-text.ts';
   import type { TextAnswer } from '../first-answer.ts';

@@ -1,6 +1,6 @@
 <!-- Underlines the controls, on an invisible copy of the text. Only numbers take the pointer; all else reaches the field below. -->
 <script lang="ts">
-  import type { Control } from '../../../../core/language/edit/index.ts';
+  import type { Control } from '../../../../core/authoring/language/edit/index.ts';
 
   interface Props {
     text: string;

@@ -1,6 +1,6 @@
 /** A worker of its own, so that a list never delays the figure, and the page's first load doesn't pay for it. */
-import { additions, choicesAt, completionsAt, stepNumber } from '../../../../core/language/edit/index.ts';
-import { run } from '../../../../core/language/index.ts';
+import { additions, choicesAt, completionsAt, stepNumber } from '../../../../core/authoring/language/edit/index.ts';
+import { run } from '../../../../core/authoring/language/index.ts';
 import { onJob } from '../../../worker.ts';
 import { nearestExample } from './nearest-example.ts';
 

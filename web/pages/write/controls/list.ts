@@ -1,4 +1,4 @@
-import type { TextChoice } from '../../../../core/language/edit/index.ts';
+import type { TextChoice } from '../../../../core/authoring/language/edit/index.ts';
 
 export interface OpenList {
   label: string;

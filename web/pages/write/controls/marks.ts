@@ -1,4 +1,4 @@
-import type { Control } from '../../../../core/language/edit/index.ts';
+import type { Control } from '../../../../core/authoring/language/edit/index.ts';
 
 /** Moves the controls of an earlier text to their places in this one, until its own arrive. Those that the edit cuts through are dropped. */
 export function carryOver(controls: readonly Control[], before: string, text: string): readonly Control[] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parse } from '../../../../core/language/index.ts';
+import { parse } from '../../../../core/authoring/language/index.ts';
 import { nearestExample } from './nearest-example.ts';
 
 test.each([

@@ -1,7 +1,7 @@
 /** Something to show for a text that doesn't run. No name or number is ever taken from prose. */
-import { hintFor, parse } from '../../../../core/language/index.ts';
-import { limits } from '../../../../core/language/parse/limits.ts';
-import { normalizedLines } from '../../../../core/language/parse/tokens.ts';
+import { hintFor, parse } from '../../../../core/authoring/language/index.ts';
+import { limits } from '../../../../core/authoring/language/parse/limits.ts';
+import { normalizedLines } from '../../../../core/authoring/language/parse/tokens.ts';
 import { exampleTexts } from '../../../../lessons/extras/example-texts.ts';
 
 /** One of the page's examples, without its `expect`: the author never made that claim. */

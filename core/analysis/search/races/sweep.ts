@@ -1,0 +1,97 @@
+/** Varies one time, such as a start or a fault's duration, so that every order of events gets about one run. */
+
+import { roundToMicros } from '../../../simulator/scenario/faults.ts';
+import type { CostedSteps } from './fairly.ts';
+import type { Slack } from './slack.ts';
+import type { VariedRun } from './subject.ts';
+
+export interface SweptTime {
+  minMs: number;
+  /** It may fall during the sweep. */
+  maxMs(): number;
+  firstMs: number;
+  /** Also tries the times at which two events coincide, which seldom give an order of their own. */
+  includesTies: boolean;
+  probe(ms: number): SweepProbe;
+}
+
+export type SweepProbe = Slack & Pick<VariedRun, 'shape' | 'cost' | 'hasHiddenDeadlines'>;
+
+/** A time at which two events meet or, if it has a shape, that of a run with hidden deadlines. */
+interface GapEnd {
+  ms: number;
+  shape?: number;
+}
+
+/** The times strictly between its ends are still unknown. */
+interface UntriedGap {
+  low: GapEnd;
+  high: GapEnd;
+  nextMs: number;
+  /** The shape of the run that left this gap, and how many runs in a row have had it. */
+  streak?: { shape: number; runs: number };
+}
+
+/** Two disturbances need quarters of a millisecond at the finest. */
+const narrowestMs = 0.3;
+/** A hidden deadline is located to within this share of its time. */
+const tolerance = 0.1;
+
+/** After so many runs that look alike, as in a loop, the rest of a gap is only bisected by shape. */
+const maxStreak = 6;
+
+/** For a run whose range only the shapes of other runs can tell. */
+export const unknownSlack = { earlierMs: Infinity, laterMs: Infinity, landmarksMs: [], hasHiddenDeadlines: true };
+
+/** Breadth first, so that a sweep that is cut short has sampled its whole range. */
+export function* sweep(time: SweptTime): CostedSteps {
+  const topMs = time.maxMs();
+  const gaps: UntriedGap[] = [{ low: { ms: time.minMs }, high: { ms: topMs }, nextMs: time.firstMs }];
+  const ties = new Set<number>();
+  const tried = new Set<number>();
+  for (let gap = gaps.shift(); gap; gap = gaps.shift()) {
+    if (gap.low.ms >= time.maxMs()) continue;
+    const ms = Math.min(gap.nextMs, time.maxMs());
+    const { cost, ends, rest } = split(gap, ms, time.probe(ms), topMs);
+    gaps.push(...rest);
+    if (time.includesTies) {
+      tried.add(ms);
+      for (const end of ends) ties.add(end.ms);
+    }
+    yield cost;
+  }
+  for (const ms of ties) if (!tried.has(ms) && ms > time.minMs && ms < time.maxMs()) yield time.probe(ms).cost;
+}
+
+/** @returns the ends of the range that a run stands for, and what remains of the gap. */
+function split({ low, high, streak: before }: UntriedGap, ms: number, run: SweepProbe, topMs: number) {
+  const streak = { shape: run.shape, runs: before?.shape === run.shape ? before.runs + 1 : 1 };
+  const probe: SweepProbe = streak.runs < maxStreak ? run : { ...run, ...unknownSlack };
+  const from = ms - probe.earlierMs > low.ms ? { ms: roundToMicros(ms - probe.earlierMs) } : low;
+  const to = ms + probe.laterMs < high.ms ? { ms: roundToMicros(ms + probe.laterMs) } : high;
+  const here = { ms, shape: probe.shape };
+  const ranges: [GapEnd, GapEnd][] = [
+    [to, high],
+    [low, from],
+  ];
+  if (probe.hasHiddenDeadlines) ranges.push([here, to], [from, here]);
+  const rest = ranges.flatMap(([low, high]): UntriedGap[] => {
+    if (high.ms - low.ms < narrowestMs) return [];
+    const inside = probe.landmarksMs.map((offsetMs) => ms + offsetMs).filter((at) => at > low.ms && at + 1 < high.ms);
+    const nextMs = timeBetween(low, high, high.ms === topMs ? inside.at(-1) : inside[inside.length >> 1]);
+    return nextMs === undefined ? [] : [{ low, high, nextMs, streak }];
+  });
+  return { cost: probe.cost, ends: [from, to], rest };
+}
+
+function timeBetween(low: GapEnd, high: GapEnd, landmarkMs = low.ms): number | undefined {
+  if (low.shape === undefined && high.shape === undefined) {
+    const justPastMs = Math.floor(landmarkMs) + 1;
+    return justPastMs < high.ms - 0.01 ? justPastMs : Math.round((low.ms + high.ms) * 4) / 8;
+  }
+  if (low.shape === high.shape || high.ms - low.ms <= Math.max(4, Math.min(1000, tolerance * high.ms)))
+    return undefined;
+  if (low.shape === undefined) return Math.floor(low.ms) + 1;
+  if (high.shape === undefined) return Math.ceil(high.ms) - 1;
+  return Math.round(Math.sqrt((low.ms + 1) * high.ms));
+}

@@ -1,0 +1,90 @@
+/** The actors of a design: one for each participant's code, and the shared machines that the code spawns. */
+
+import { isForCode, programSession, spawnedRecipe } from '../../simulator/cast/programs.ts';
+import type { Actor, Actors, SpawnedActor } from '../../kernel/actor.ts';
+import { breakerMachine } from '../../machines/breaker/breaker.ts';
+import { breakerCorrected, type BreakerRules } from '../../machines/breaker/rules.ts';
+import {
+  codeAddress,
+  narrator,
+  preludeMs,
+  type BreakerSettings,
+  type DesignPlan,
+  type DesignSetup,
+  type RunDesignTurn,
+  type ParticipantEffect,
+} from '../../machines/program/design-protocol.ts';
+import { participantDisk, participantMachine, type ParticipantInput } from '../../machines/program/participant.ts';
+import type { RetryPolicy } from '../../machines/retry/policy.ts';
+import { retryMachine } from '../../machines/retry/retry.ts';
+import type { Typed } from '../../trace/record.ts';
+
+type SpawnEffect = Extract<ParticipantEffect, { type: 'spawn' }>;
+
+const onlyRecorded = { marked: [], turnEnded: [], threw: [], logged: [], usedRandom: [] };
+
+export function designActors(plan: DesignPlan, caseIndex: number, runTurn: RunDesignTurn): Actors {
+  const ids = [narrator, ...plan.columns.filter(({ kind }) => kind !== 'zookeeper').map(({ id }) => id)];
+  return Object.fromEntries(
+    ids.map((id) => [codeAddress(id), participantActor({ runTurn, setup: designSetup(id, caseIndex) })]),
+  );
+}
+
+export function designSetup(name: string, caseIndex: number): DesignSetup {
+  return { name, seed: 1, interruptions: [], startedAtMs: -preludeMs, caseIndex, restarts: 0, saved: [] };
+}
+
+function participantActor(input: ParticipantInput): Actor {
+  return {
+    machine: participantMachine,
+    input,
+    wires: onlyRecorded,
+    clocked: true,
+    disk: participantDisk,
+    accepts: isForCode,
+    spawn: (effect) => spawned(input.setup.name, effect as Typed & SpawnEffect),
+  };
+}
+
+const retriesAnything = {
+  callersDeadline: 'ignored',
+  retryOn: 'anything',
+  whenUnsure: 'always',
+  retryAfter: 'ignored',
+} satisfies Partial<RetryPolicy>;
+
+function spawned(name: string, effect: SpawnEffect): Record<string, SpawnedActor> {
+  const code = codeAddress(name);
+  if ('slot' in effect) return spawnedRecipe(name, code, effect);
+  if (effect.kind === 'session') {
+    const address = `${name}/session`;
+    const session = programSession(name, code, { timeoutMs: effect.sessionMs, servers: 1 }, true)[address]!;
+    return { [address]: { ...session, subscriptions: { [code]: ['submit', 'close'] } } };
+  }
+  const policy =
+    effect.kind === 'retry'
+      ? { machine: retryMachine, input: { name: effect.address, ...retriesAnything, ...effect.settings } }
+      : { machine: breakerMachine, input: { name: effect.address, rules: breakerRules(effect.settings) } };
+  const wires = { call: [code], cancel: [code], settled: [code] };
+  return { [effect.address]: { ...policy, clocked: true, wires, subscriptions: { [code]: ['call', 'settled'] } } };
+}
+
+/** The textbook breaker: it is half-open as soon as its time is up, and one failed trial opens it again. */
+function breakerRules({ failures, percent, windowMs, minCalls, openForMs, trials }: BreakerSettings): BreakerRules {
+  const rules = breakerCorrected({
+    windowMs,
+    ...(percent !== undefined && { failureShare: percent }),
+    minimumCalls: minCalls,
+    openForMs,
+    permits: trials,
+    jitter: 0,
+    slowMs: Infinity,
+    deadlineMs: Infinity,
+  });
+  return {
+    ...rules,
+    open: { ...rules.open, ends: 'onTimer' },
+    halfOpen: { ...rules.halfOpen, reopens: [{ of: 'failures', calls: 1 }] },
+    ...(percent === undefined && { window: { kind: 'consecutive' }, trips: [{ of: 'failures', calls: failures }] }),
+  };
+}

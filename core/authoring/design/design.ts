@@ -1,0 +1,106 @@
+/** A design is an author's JavaScript. `loadDesign` makes these of it; the diagram, the search and the commands read them. */
+
+import type { Actors } from '../../kernel/actor.ts';
+import type { DesignClaim, DesignPlan, Disturbance } from '../../machines/program/design-protocol.ts';
+import type { TraceRecord } from '../../trace/record.ts';
+
+export interface Design<Case extends CaseRun = DesignCase> {
+  /** One, unless it calls `cases`. */
+  cases: Case[];
+  /** What is wrong with the runs as written. If there is nothing, the design passes. */
+  findings: DesignFinding[];
+  /** What the author should know, but fails nothing. */
+  warnings: DesignDiagnostic[];
+}
+
+export interface DesignDiagnostic {
+  line: number;
+  /** One line, which names its case. */
+  message: string;
+}
+
+/** An `untested` design has a fault that hits nothing in any case. A `mistake` is an error that only a real run has. */
+export interface DesignFinding extends DesignDiagnostic {
+  kind: 'claim' | 'hang' | 'untested' | 'mistake';
+}
+
+export interface CaseRun {
+  /** Undefined without `cases`. */
+  title: string | undefined;
+  plan: DesignPlan;
+  asWritten: DesignRun;
+}
+
+export interface DesignCase extends CaseRun {
+  /**
+   * Gives the same run as appending the `linesOf` these to the design.
+   *
+   * @param maxRecords a lower limit than usual, beyond which the run counts as `endless`.
+   * @throws {ProgramError} if the code exceeds a limit of the sandbox, after which the design can't be run again.
+   */
+  run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun;
+  /** For a replay. It frees the processes of the run before. */
+  freshActors(): Actors;
+  judge(run: UnjudgedDesignRun): DesignRun;
+  /** The waiters of a disturbed run that would be reported as hanging, despite a loop or a fault elsewhere. Costs further runs. */
+  hiddenHangs(run: DesignRun, disturbances: readonly Disturbance[]): Waiter[];
+  /** The claims that are true at every step of the run as written, such as `charges <= 1`, and not only at its end. */
+  invariants(): DesignClaim[];
+}
+
+/** Plain data. */
+export interface DesignRun {
+  plan: DesignPlan;
+  /** Up to the end. Their times include `preludeMs`. */
+  records: TraceRecord[];
+  /** When the claims were judged, in the author's time. With `runUntil`, it can be long after the last record. */
+  endMs: number;
+  /**
+   * - `finished`: nothing is left to happen, and nobody waits who isn't meant to.
+   * - `hang`: somebody waits for ever, although nothing was lost. As written, also if `hiddenHangs` finds any.
+   * - `stranded`: somebody waits for ever, after a lost message, a crash or a fault that never ends.
+   * - `cutShort`: `runUntil` ended it while more was to happen.
+   * - `endless`: it reached a limit.
+   * - `mistake`: the code threw a TypeError or the like.
+   */
+  ending: 'finished' | 'hang' | 'stranded' | 'cutShort' | 'endless' | 'mistake';
+  /** Present if it is `endless` or has a `mistake`. Only `claim.always` is judged then. */
+  error?: (DesignDiagnostic & { who?: string }) | undefined;
+  claims: ClaimResult[];
+  /** Who still waits at the end, other than for a timer. */
+  waiting: Waiter[];
+  /** The lines of the author's message faults that hit nothing. */
+  unusedFaults: number[];
+  /** By participant, the fields that changed and would survive a crash. */
+  durableFields: Record<string, string[]>;
+  /** Whether the code or a retry drew a random number. They are the same in every run. */
+  usesRandom: boolean;
+  /** Only on a counterexample, whose diagram names what a crash has prevented. */
+  asWritten?: DesignRun;
+  /** Only on a run on a real ZooKeeper. `delayed` has the sends that a `fault.delay` hit. */
+  real?: { delayed: number[] };
+}
+
+export interface UnjudgedDesignRun extends Pick<DesignRun, 'records' | 'endMs' | 'unusedFaults'> {
+  hasSetLength: boolean;
+  isCutShort: boolean;
+  failure: Pick<DesignRun, 'ending' | 'error'> | undefined;
+}
+
+export interface ClaimResult {
+  claim: DesignClaim;
+  holds: boolean;
+  /** What it read, if it is false or shows a bug: `Bank’s charges = 2`. */
+  read: string;
+  /** The record at which it became false, or at which a bug became true. Absent if it was so from the start. */
+  seq?: number;
+}
+
+export interface Waiter {
+  who: string;
+  line: number;
+  /** The step at which it began to wait. */
+  seq: number;
+  /** The call that hasn't been answered, if it waits for one. */
+  call?: { id: string; to: string; label: string };
+}

@@ -1,0 +1,118 @@
+/** Freezes, crashes and partitions: a band on the lifeline, with a note at each end. */
+import type { Instant } from '../../../pictures/frame/stage/track.ts';
+import { type Disturbance, type ImmediateFault, narrator, preludeMs } from '../../../machines/program/design-protocol.ts';
+import { faultWords } from '../../../pictures/stage/sequence/wording.ts';
+import { numberOf, textOf } from '../../../trace/fields.ts';
+import type { FaultRecord } from '../../../trace/record.ts';
+import { arrowAt, type DiagramDraft, type DraftRow, joinDrafts, landmark, noteAt } from './draft.ts';
+import { durationText } from './duration.ts';
+import { type DiagramSource, type RunPoint, searchBy } from './source.ts';
+
+type SpellKind = keyof typeof faultWords;
+
+/** The time for which a fault is in effect. Overlapping faults of one kind make one spell. */
+interface Spell extends RunPoint {
+  kind: SpellKind;
+  other: string | undefined;
+  label: string | undefined;
+  forMs: number;
+  /** How many of its faults haven't ended. */
+  depth: number;
+  to?: Instant;
+}
+
+export interface FaultDraft extends DiagramDraft {
+  isUnder(kind: SpellKind, seq: number, who: string, other?: string): boolean;
+  crashAfter(who: string, seq: number): Instant | undefined;
+}
+
+export function readFaults(source: DiagramSource): FaultDraft {
+  const spells = spellsOf(source);
+  const search = searchBy(spells, keyOf);
+  const marks = searchBy(source.marks('fault'), ({ fault }) => keyOf(fault));
+  for (const spell of spells) {
+    const isIt = (fault: Disturbance) =>
+      'atMs' in fault && keyOf(fault) === keyOf(spell) && Math.abs(fault.atMs + preludeMs - spell.atMs) < 0.5;
+    spell.line = (source.plan.disturbances.find(isIt) ?? marks.before(keyOf(spell), spell.seq))?.line;
+  }
+  return {
+    ...joinDrafts([{ rows: attacksOf(source) }, ...spells.map((spell) => draftOf(source, spell))]),
+    isUnder(kind, seq, who, other) {
+      const spell = search.before(keyOf({ kind, who, other }), seq);
+      return spell !== undefined && seq < (spell.to?.seq ?? Infinity);
+    },
+    crashAfter: (who, seq) => search.after(keyOf({ kind: 'kill', who }), seq),
+  };
+}
+
+function keyOf({ kind, who = '', other = '' }: { kind: string; who?: string; other?: string | undefined }): string {
+  return `${kind} ${[who, other].sort().join()}`;
+}
+
+function spellOf({ actor, atMs, seq, fault }: FaultRecord): Spell {
+  const [who = actor, other] = (fault['between'] ?? []) as string[];
+  const forMs = numberOf(fault, 'forMs') ?? Infinity;
+  return { kind: fault.type as SpellKind, who, other, atMs, seq, label: textOf(fault, 'label'), forMs, depth: 1 };
+}
+
+function spellsOf({ records }: DiagramSource): Spell[] {
+  const spells: Spell[] = [];
+  const open = new Map<string, Spell>();
+  const close = (key: string, to: Instant): void => {
+    const spell = open.get(key);
+    if (spell) spell.to = to;
+    open.delete(key);
+  };
+  for (const record of records) {
+    if (record.kind !== 'fault') continue;
+    const spell = spellOf(record);
+    const { kind, who } = spell;
+    const current = open.get(keyOf(spell));
+    if (record.change === 'ends') {
+      if (current && --current.depth === 0) close(keyOf(spell), record);
+    } else if (current) {
+      current.depth++;
+      current.forMs = Math.max(current.forMs, spell.atMs + spell.forMs - current.atMs);
+    } else if (kind !== 'pause' || !open.has(keyOf({ kind: 'kill', who }))) {
+      if (kind === 'kill') close(keyOf({ kind: 'pause', who }), record);
+      open.set(keyOf(spell), spell);
+      spells.push(spell);
+    }
+  }
+  return spells;
+}
+
+function draftOf(source: DiagramSource, spell: Spell): DiagramDraft {
+  const { kind, who, other, to, line, depth } = spell;
+  const rows = [noteAt(spell, 'fault', beginningOf(source, spell))];
+  // A freeze that a crash cuts short has no end of its own.
+  if (to && depth === 0) rows.push(noteAt({ ...to, who, line }, 'plain', faultWords[kind].ends));
+  if (other) for (const { points } of rows) points.push({ ...points[0], who: other });
+  return { rows: rows.map(landmark), bars: [{ column: who, look: other ? 'partition' : 'outage', from: spell, to }] };
+}
+
+function beginningOf({ nameOf, plan }: DiagramSource, { kind, other, label, forMs }: Spell): string {
+  const { begins } = faultWords[kind];
+  const length = forMs < Infinity && plan.show.times !== false ? ` for ${durationText(forMs)}` : '';
+  if (kind === 'kill') return (label ?? begins) + (length && `: down${length}`);
+  const rest = (other ? ` from ${nameOf(other)}` : '') + length;
+  return (label ? `${label}: ${begins.toLowerCase()}` : begins) + rest;
+}
+
+const attacks: Partial<Record<ImmediateFault['kind'], string>> = { kill: 'kills', pause: 'freezes' };
+
+/** One participant's code stops another. */
+function attacksOf({ marks }: DiagramSource): DraftRow[] {
+  return marks('fault').flatMap((mark) => {
+    const { who, fault } = mark;
+    const text = attacks[fault.kind];
+    if (!text || who === narrator || who === fault.who) return [];
+    return arrowAt([mark, { ...mark, who: fault.who }], {
+      from: who,
+      to: fault.who,
+      text,
+      look: 'risk',
+      isReply: false,
+    });
+  });
+}

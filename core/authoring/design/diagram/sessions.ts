@@ -1,0 +1,158 @@
+/** What lives as long as a ZooKeeper session: locks and ephemeral znodes, and the expiry that ends them. */
+import { groupBy } from '../../../collections/group-by.ts';
+import { narrator, zookeeperId } from '../../../machines/program/design-protocol.ts';
+import { expiryText, holderWords, standingLegend } from '../../../pictures/stage/sequence/wording.ts';
+import { textOf } from '../../../trace/fields.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
+import type { ZnodeRecord } from '../../../trace/record.ts';
+import { type DiagramDraft, type DraftBar, type DraftRow, landmark, noteAt } from './draft.ts';
+import type { FaultDraft } from './faults.ts';
+import { type DiagramSource, pointOf, searchBy } from './source.ts';
+
+export function readSessions(source: DiagramSource, faults: FaultDraft): DiagramDraft {
+  const { records, marks, nameOf } = source;
+  const ephemerals = records.filter(
+    (record): record is ZnodeRecord => record.kind === 'znode' && record.owner !== '0x0',
+  );
+  const deleted = ephemerals.filter(({ change }) => change === 'deleted');
+  const deletedWith = groupBy(deleted, ({ owner }) => owner);
+  const deletions = searchBy(deleted, ({ path }) => path);
+  const owners = announcers(source, 'session', 'connected', 'sessionId');
+  const holders = announcers(source, 'lock', 'held', 'path');
+  const rows = records.flatMap((record) => {
+    if (record.kind !== 'session' || record.change !== 'expired') return [];
+    const who = owners.get(record.session) ?? narrator;
+    if (who === narrator) return [];
+    const paths = (deletedWith.get(record.session) ?? [])
+      .filter(({ atMs }) => atMs >= record.atMs)
+      .map(({ path }) => path);
+    const held = paths.some((path) => holders.has(path)) ? 'the lock' : undefined;
+    return landmark(
+      noteAt(pointOf(record), 'wait', expiryText(`${nameOf(who)}’s session`, { held, znode: paths.join(', ') })),
+    );
+  });
+  const ownPaths = new Set(marks('zk').flatMap(({ isEphemeral, path }) => (isEphemeral ? path : [])));
+  const znodes = ephemerals
+    .filter(({ change, path }) => change === 'created' && ownPaths.has(path))
+    .map((from): DraftBar => ({
+      column: zookeeperId,
+      look: 'keeps',
+      label: from.path.split('/').at(-1),
+      from,
+      to: deletions.after(from.path, from.seq),
+    }));
+  const locks = lockBars(source, faults, deletions.after).map((bar) => ({
+    ...bar,
+    legend: standingLegend(holderWords('the lock'))[bar.look],
+  }));
+  return {
+    rows: [...rows, ...unseenExpiries(source), ...newSessions(source), ...doubtNotes(source, locks)],
+    bars: [...znodes, ...locks],
+  };
+}
+
+/** On a real server, only its client finds out that a session without a znode has ended. */
+function unseenExpiries({ records, steps, real }: DiagramSource): DraftRow[] {
+  if (!real) return [];
+  const seen = new Set<unknown>(
+    records.flatMap((record) => (record.kind === 'session' && record.change === 'expired' ? record.session : [])),
+  );
+  const sessions = new Map<string, unknown>();
+  return steps('session').flatMap((step) =>
+    step.effects.flatMap(({ type, sessionId, by }) => {
+      if (type === 'connected') sessions.set(step.actor, sessionId);
+      if (type !== 'expired' || seen.has(sessions.get(step.actor))) return [];
+      const text = by === 'clock' ? 'Counts its session as expired' : 'Learns that its session has expired';
+      return landmark(noteAt(pointOf(step), 'wait', text));
+    }),
+  );
+}
+
+/** Without it, nothing explains why a request succeeds after `SessionExpired`. One that no request uses is left out. */
+function newSessions({ steps, marks }: DiagramSource): DraftRow[] {
+  const lastUses = new Map(marks('zk').map(({ who, seq }) => [who, seq]));
+  const expired = new Set<string>();
+  return steps('session').flatMap((step) =>
+    step.effects.flatMap(({ type }) => {
+      if (type === 'expired') expired.add(step.actor);
+      if (type !== 'connected' || !expired.delete(step.actor)) return [];
+      const isUsed = (lastUses.get(participantOf(step.actor)) ?? 0) > step.seq;
+      return isUsed ? noteAt(pointOf(step), 'plain', 'Opens a new session') : [];
+    }),
+  );
+}
+
+/** No arrow begins or ends a doubt. One that follows a false belief adds nothing to the story. */
+function doubtNotes({ records }: DiagramSource, locks: readonly LockBar[]): DraftRow[] {
+  const awakenings = new Set(locks.flatMap(({ look, to }) => (look === 'mistaken' && to ? to.seq : [])));
+  return locks.flatMap(({ column: who, look, from, to }) => {
+    if (look !== 'doubts' || awakenings.has(from.seq)) return [];
+    const step = to && records[to.seq];
+    const ending = step?.kind === 'step' && step.effects.map(({ type }) => doubtEndings[type]).find(Boolean);
+    const first = noteAt({ ...from, who }, 'wait', 'Disconnected');
+    return ending ? [first, noteAt(pointOf(step), 'plain', ending)] : [first];
+  });
+}
+
+const doubtEndings: Readonly<Record<string, string>> = { held: 'Reconnects in time', lost: 'Counts the lock as lost' };
+
+/** @returns by a field of an effect, the participant whose machine emitted it. */
+function announcers(
+  { steps }: DiagramSource,
+  machine: string,
+  type: string,
+  field: string,
+): Map<string | undefined, string> {
+  return new Map(
+    steps(machine).flatMap(({ actor, effects }) =>
+      effects
+        .filter((effect) => effect.type === type)
+        .map((effect) => [textOf(effect, field), participantOf(actor)] as const),
+    ),
+  );
+}
+
+type LockBar = DraftBar & { look: keyof ReturnType<typeof standingLegend> };
+
+/** By a lock's effect. Null ends the bar. */
+const standings: Readonly<Record<string, LockBar['look'] | null>> = {
+  queued: 'waits',
+  held: 'holds',
+  doubted: 'doubts',
+  lost: null,
+  released: null,
+  failed: null,
+};
+
+function lockBars(
+  { steps, marks }: DiagramSource,
+  { crashAfter }: FaultDraft,
+  deletionAfter: (path: string, seq: number) => ZnodeRecord | undefined,
+): LockBar[] {
+  const changes = steps('lock').flatMap(({ actor, atMs, seq, effects, event }) =>
+    [...(event.type === 'release' ? [{ type: 'released' }] : []), ...effects]
+      .filter(({ type }) => type in standings)
+      .map((effect) => ({ actor, atMs, seq, look: standings[effect.type], path: textOf(effect, 'path') })),
+  );
+  const byLock = searchBy(changes, ({ actor }) => actor);
+  const requests = searchBy(
+    marks('zk').filter(({ step }) => step === 'request'),
+    ({ who }) => who,
+  );
+  return changes.flatMap((from): LockBar[] => {
+    const { actor, seq, look, path } = from;
+    if (!look) return [];
+    const column = participantOf(actor);
+    const to = byLock.after(actor, seq);
+    // The replies between a request and its place in the queue have no rows.
+    const request = look === 'waits' && byLock.before(actor, seq - 1)?.look !== 'waits' && requests.before(column, seq);
+    if (request) return [{ column, look, from: request, to, snaps: ['ahead', 'back'] }];
+    const loss = path === undefined ? undefined : deletionAfter(path, 0);
+    const isAware = !loss || loss.seq > Math.min(to?.seq ?? Infinity, crashAfter(column, seq)?.seq ?? Infinity);
+    if (isAware) return [{ column, look, from, to, snaps: ['back', look === 'holds' ? 'ahead' : 'back'] }];
+    return [
+      { column, look, from, to: loss },
+      { column, look: 'mistaken', from: loss.seq > seq ? loss : from, to, snaps: ['back', 'ahead'] },
+    ];
+  });
+}

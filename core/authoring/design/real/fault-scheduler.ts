@@ -1,0 +1,49 @@
+import type { Schedule } from '../../../simulator/scenario/scenario.ts';
+import type { TraceRecord } from '../../../trace/record.ts';
+import { faultSchedule, type RequestedFault } from '../design-scenario.ts';
+import { anchorReachMs, assertPossible, type RealPlan } from './real-plan.ts';
+import type { RunMonitor } from './run-monitor.ts';
+import { storyEventsIn } from './story.ts';
+
+/** How long a fault waits for the step that it is aimed at. */
+const anchorWaitMs = 2000;
+
+/** Decides when the pauses, crashes and partitions of a real run begin. */
+export class FaultScheduler {
+  readonly #real: RealPlan;
+  readonly #monitor: RunMonitor;
+  readonly #taken = new Set<RequestedFault>();
+  /** By participant, how many story events it has had. */
+  readonly #progress = new Map<string, number>();
+
+  constructor(real: RealPlan, monitor: RunMonitor) {
+    this.#real = real;
+    this.#monitor = monitor;
+  }
+
+  note(record: TraceRecord): void {
+    for (const { who } of storyEventsIn(this.#real.plan, record))
+      this.#progress.set(who, (this.#progress.get(who) ?? 0) + 1);
+  }
+
+  /** @throws {ProgramError} for a fault that can't be made, and that the simulation didn't reach. */
+  takeReady(nowMs: number): Schedule[] {
+    const ready = this.#monitor.faults.filter((each) => !this.#taken.has(each) && !this.#isEarly(each, nowMs));
+    return ready.flatMap((each) => {
+      assertPossible(each);
+      this.#taken.add(each);
+      const { fault } = each;
+      if ('nth' in fault) return [];
+      const fromMs = Math.max(nowMs, each.fromMs);
+      this.#monitor.activity.expectFault(fault, fromMs);
+      return faultSchedule(this.#real.plan, fault, fromMs);
+    });
+  }
+
+  #isEarly({ line, fromMs }: RequestedFault, nowMs: number): boolean {
+    if (nowMs >= fromMs + anchorWaitMs) return false;
+    return this.#real.anchors
+      .filter((anchor) => anchor.line === line && Math.abs(anchor.atMs - fromMs) < anchorReachMs)
+      .some(({ who, events }) => (this.#progress.get(who) ?? 0) < events);
+  }
+}

@@ -1,0 +1,84 @@
+/** All that is said about a design's real run comes from its trace: by `run`, `check`, `figure` and the site alike. */
+
+import type { Comparison } from '../../../analysis/check/comparison.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import type { Trace } from '../../../trace/record.ts';
+import type { Design, DesignDiagnostic, DesignFinding } from '../design.ts';
+import { falseClaim, findingsOf, inCase, warningsOf } from '../findings.ts';
+import { compareCase, joinComparisons } from './compare-cases.ts';
+import { splitCases, withOneServer } from './design-trace.ts';
+import { judgeRealCase, type RealCase } from './judge-real-case.ts';
+import { firstAltered } from './replay-case.ts';
+
+export interface RealDesign extends Design<RealCase> {
+  comparison: Comparison;
+}
+
+export interface AlteredTrace {
+  /** A clause that says what is wrong with it. */
+  altered: string;
+}
+
+/** @param design loaded from the code in the trace's header. @throws {ProgramError} */
+export function judgeRealDesign(design: Design, trace: Trace): RealDesign | AlteredTrace {
+  const altered = alterationOf(design, trace);
+  if (altered !== undefined) return { altered };
+  const { header } = trace;
+  const parts = splitCases(trace.records);
+  const cases = design.cases.map((each, index) => judgeRealCase(each, (parts[index] ?? []).map(withOneServer)));
+  const finished = cases.filter(({ isStopped }) => !isStopped);
+  // Whatever concerns the server is reported at its declaration.
+  const line =
+    1 +
+    Math.max(
+      0,
+      header.design!.code.split('\n').findIndex((text) => text.includes('zookeeper(')),
+    );
+  return {
+    cases,
+    findings: [
+      ...(finished.length > 0 ? findingsOf(finished) : []),
+      ...cases.flatMap((each) => realFindings(each, line)),
+    ],
+    warnings: [...timeoutWarnings(cases, line), ...finished.flatMap(warningsOf)],
+    comparison: joinComparisons(cases.map((each, index) => compareCase(each, { header, records: parts[index] ?? [] }))),
+  };
+}
+
+function alterationOf({ cases }: Design, { header, records }: Trace): string | undefined {
+  if (records.at(-1)?.kind !== 'end')
+    return `it was cut short after ${records.length} records; a complete trace ends with a record of kind "end"`;
+  let firstSeq = 0;
+  for (const [index, part] of splitCases(records).entries()) {
+    const source = cases[index];
+    const at =
+      source && part[0]!.kind === 'step' ? firstAltered(source, header.version, part) : isUnstarted(part) ? -1 : 0;
+    if (at >= 0) return `its design does not produce record ${firstSeq + at}; the trace was altered`;
+    firstSeq += part.length;
+  }
+  return undefined;
+}
+
+const isUnstarted = ([first]: Trace['records']): boolean => first?.kind === 'end' && first.why === 'stopped';
+
+function realFindings(each: RealCase, line: number): DesignFinding[] {
+  const { error, claims } = each.asWritten;
+  const findings = each.untested.map((untested): DesignFinding => ({ ...untested, kind: 'untested' }));
+  if (error) findings.push({ kind: 'mistake', line: error.line, message: error.message });
+  if (each.isStopped)
+    findings.push(...claims.map(falseClaim), {
+      kind: 'untested',
+      line,
+      message: 'Not tested: the run was stopped before its end.',
+    });
+  return findings.map((finding) => ({ ...finding, message: inCase(each, finding.message) }));
+}
+
+function timeoutWarnings(cases: readonly RealCase[], line: number): DesignDiagnostic[] {
+  const messages = cases.flatMap(({ grantedMs, plan: { sessionMs = grantedMs } }) =>
+    grantedMs === sessionMs
+      ? []
+      : `Sessions last ${formatDuration(grantedMs)} on this server, not ${formatDuration(sessionMs)}.`,
+  );
+  return Array.from(new Set(messages), (message) => ({ line, message }));
+}

@@ -1,0 +1,77 @@
+import type { DesignPlan, Disturbance } from '../../../machines/program/design-protocol.ts';
+import { formatTimeOfDay } from '../../../text/duration.ts';
+import { capitalize } from '../../../text/sentence.ts';
+import { operationOf } from '../../../trace/fields.ts';
+import type { SendRecord } from '../../../trace/record.ts';
+import type { DesignCase, DesignRun } from '../design.ts';
+import { sendsBetween, type NthMessage } from './messages.ts';
+
+/** @returns `It breaks if Noor starts at 0 s instead of 2 s.` */
+export function headingOf({ title }: DesignCase, run: DesignRun, disturbances: readonly Disturbance[]): string {
+  const how = disturbances.length === 0 ? 'as written' : `if ${describeDisturbances(run, disturbances)}`;
+  return capitalize(`${title === undefined ? '' : `in “${title}”, `}it breaks ${how}.`);
+}
+
+export function describeDisturbances(run: DesignRun, disturbances: readonly Disturbance[]): string {
+  return disturbances.flatMap((disturbance) => describe(run, disturbance) ?? []).join(', and ');
+}
+
+/** Includes the subtitle only if the name alone is ambiguous. */
+export function nameIn({ columns }: DesignPlan, id: string): string {
+  const column = columns.find((each) => each.id === id);
+  if (!column) return 'The story';
+  return columns.some((other) => other !== column && other.name === column.name) ? column.title : column.name;
+}
+
+/** Never rounds, because a millisecond can be the whole point. */
+export function exactDuration(ms: number): string {
+  if (ms > 0 && ms < 1000) return `${ms} ms`;
+  if (ms > 0 && ms % 3_600_000 === 0) return `${ms / 3_600_000} h`;
+  return ms > 60_000 && ms % 60_000 === 0 ? `${ms / 60_000} min` : `${Number((ms / 1000).toFixed(6))} s`;
+}
+
+function describe(run: DesignRun, disturbance: Disturbance): string | undefined {
+  const { plan } = run;
+  const instant = (atMs: number) =>
+    plan.clockMs === undefined ? exactDuration(atMs) : formatTimeOfDay(plan.clockMs + atMs);
+  if (disturbance.kind === 'runUntil') return undefined;
+  if (disturbance.kind === 'start') {
+    const { who, atMs } = plan.starts[disturbance.start]!;
+    return `${nameIn(plan, who)} starts at ${instant(disturbance.atMs)} instead of ${instant(atMs)}`;
+  }
+  if (disturbance.kind === 'drop') return `${describeMessage(run, disturbance)} is lost`;
+  const length = exactDuration(disturbance.forMs!);
+  if (disturbance.kind === 'delay') return `${describeMessage(run, disturbance)} is ${length} late`;
+  const who = nameIn(plan, disturbance.who);
+  const when = instant(disturbance.atMs);
+  if (disturbance.kind === 'partition')
+    return `${who} is cut off from ${nameIn(plan, disturbance.other)} at ${when} for ${length}`;
+  return disturbance.kind === 'pause'
+    ? `${who} freezes at ${when} for ${length}`
+    : `${who} crashes at ${when} and restarts ${length} later`;
+}
+
+function describeMessage({ plan, records }: DesignRun, { who, other, nth }: NthMessage): string {
+  const from = nameIn(plan, who);
+  const to = nameIn(plan, other);
+  const requests = sendsBetween(records, other, who).filter(({ message }) => message.type === 'invoke');
+
+  function wordsFor({ message }: SendRecord): string {
+    if (message.type === 'invoke') return `“${message['label'] as string}” to ${to}`;
+    const request = requests.find((sent) => sent.message['call'] === message['call']);
+    if (request) return `reply to ${to}’s “${request.message['label'] as string}”`;
+    const operation = operationOf(message);
+    const what = operation === 'ping' ? 'heartbeat' : `“${operation}”`;
+    return message.type === 'reply' ? `reply to ${to}’s ${what}` : `${what} to ${to}`;
+  }
+
+  const all = sendsBetween(records, who, other).slice(0, nth).map(wordsFor);
+  const words = all[nth - 1] ?? `next message to ${to}`;
+  const repeats = all.filter((each) => each === words).length;
+  return `${from}’s ${repeats > 1 ? `${ordinal(repeats)} ` : ''}${words}`;
+}
+
+function ordinal(count: number): string {
+  const isTeen = Math.floor(count / 10) % 10 === 1;
+  return `${count}${(!isTeen && ['th', 'st', 'nd', 'rd'][count % 10]) || 'th'}`;
+}

@@ -1,0 +1,133 @@
+/** Decides whether a disturbed run is a counterexample. A plain claim is about the end, which such a run may never reach. */
+
+import { preludeMs, type DesignClaim, type Disturbance } from '../../../machines/program/design-protocol.ts';
+import type { ClaimResult, DesignDiagnostic, DesignRun, Waiter } from '../design.ts';
+import { falseClaim, hangsOf, notableWaitMs, skippedStarts } from '../findings.ts';
+import { hasLoss } from '../waiters.ts';
+
+export interface CaseBaseline {
+  asWritten: DesignRun;
+  invariants: readonly DesignClaim[];
+  hiddenHangs(disturbed: DisturbedRun): Waiter[];
+}
+
+export interface DisturbedRun {
+  run: DesignRun;
+  disturbances: Disturbance[];
+}
+
+export interface BrokenRun extends DisturbedRun {
+  failure: DesignDiagnostic & { kind: 'claim' | 'hang' | 'mistake' };
+}
+
+/** A `livelock` is endless although nothing was lost. That is suspicious, but a limit can't show that it would never end. */
+export type UnjudgedReason = 'stranded' | 'stuck' | 'skipped' | 'cutShort' | 'endless' | 'livelock';
+
+/** Undefined if every claim holds. */
+export type RunJudgement = BrokenRun | UnjudgedReason | undefined;
+
+export function brokenAsWritten(run: DesignRun): BrokenRun | undefined {
+  const written = { run, disturbances: [] };
+  return brokenBy(falseClaims(run), written) ?? brokenByEnding(written);
+}
+
+/** @param withAmpleTime repeats the run with a later `runUntil`; undefined if it has none, or the undisturbed run fails at that length. */
+export function judgeRun(
+  baseline: CaseBaseline,
+  disturbed: DisturbedRun,
+  withAmpleTime: () => DisturbedRun | undefined,
+): RunJudgement {
+  const { run } = disturbed;
+  const failed = falseClaims(run);
+  const certain = failed.filter(({ claim }) => claim.kind === 'always');
+  const broken = brokenBy(certain, disturbed) ?? brokenByEnding(disturbed);
+  if (broken) return broken;
+  if (run.ending === 'endless') return hasLoss(run.records) ? 'endless' : 'livelock';
+  const isStuck = isStuckByTiming(baseline, disturbed);
+  const waiting = isStuck || suspectWaiters(baseline, run).length > 0 ? baseline.hiddenHangs(disturbed) : [];
+  if (waiting.length > 0) return brokenByEnding({ ...disturbed, run: { ...run, ending: 'hang', waiting } });
+  if (failed.length === 0) return isStuck ? 'stuck' : undefined;
+  if (skipsStart(baseline, disturbed) && invariantsAmong(failed, baseline).length === 0) return 'skipped';
+  const longer = withAmpleTime();
+  if (longer && run.ending === 'cutShort') return judgeLonger(baseline, longer, run.endMs);
+  // Even when all code has finished, `runUntil` may have been waiting for a key to expire.
+  if (longer && longer.run.ending !== 'endless' && falseClaims(longer.run).length === 0) return undefined;
+  if (run.ending === 'finished') return brokenBy(failed, disturbed);
+  return (
+    brokenBy(invariantsAmong(failed, baseline), disturbed) ?? (run.ending === 'cutShort' ? 'cutShort' : 'stranded')
+  );
+}
+
+/** Work that nobody began can't be expected to be done. */
+function skipsStart({ asWritten }: CaseBaseline, { run, disturbances }: DisturbedRun): boolean {
+  const wasKilled = (who: string): boolean => disturbances.some((each) => each.kind === 'kill' && each.who === who);
+  return skippedStarts(run).some((start) => wasKilled(start.who) && !skippedStarts(asWritten).includes(start));
+}
+
+function judgeLonger(baseline: CaseBaseline, longer: DisturbedRun, usualEndMs: number): RunJudgement {
+  const { run } = longer;
+  const failed = falseClaims(run);
+  if (run.ending !== 'cutShort' || failed.some(({ claim }) => claim.kind === 'always'))
+    return judgeRun(baseline, longer, () => undefined);
+  if (failed.length === 0) return undefined;
+  // In a loop, a claim may be false for a moment of every round, and there is always somebody waiting.
+  const halfwayMs = preludeMs + (usualEndMs + run.endMs) / 2;
+  const isOld = ({ seq }: { seq?: number }) => seq === undefined || run.records[seq]!.atMs <= halfwayMs;
+  const lasting = failed.filter(isOld);
+  if (run.waiting.some((waiter) => waiter.call && isOld(waiter)))
+    return brokenBy(invariantsAmong(lasting, baseline), longer) ?? 'stranded';
+  return brokenBy(lasting, longer) ?? 'cutShort';
+}
+
+function falseClaims({ claims }: DesignRun): ClaimResult[] {
+  return claims.filter(({ claim, holds }) => !holds && claim.kind !== 'bug');
+}
+
+function invariantsAmong(results: readonly ClaimResult[], baseline: CaseBaseline): ClaimResult[] {
+  const isSame = (a: DesignClaim, b: DesignClaim) => a.line === b.line && a.text === b.text;
+  return results.filter(({ claim }) => baseline.invariants.some((invariant) => isSame(invariant, claim)));
+}
+
+function brokenBy(failed: readonly ClaimResult[], { run, disturbances }: DisturbedRun): BrokenRun | undefined {
+  if (failed.length === 0) return undefined;
+  return { run: { ...run, claims: [...failed] }, disturbances, failure: { ...falseClaim(failed[0]!), kind: 'claim' } };
+}
+
+function brokenByEnding(disturbed: DisturbedRun): BrokenRun | undefined {
+  const { run } = disturbed;
+  if (run.ending === 'mistake') return brokenWith('mistake', run.error!, disturbed);
+  const [hang] = hangsOf(run);
+  return hang && brokenWith('hang', hang, disturbed);
+}
+
+function brokenWith(
+  kind: 'hang' | 'mistake',
+  { line, message }: DesignDiagnostic,
+  { run, disturbances }: DisturbedRun,
+): BrokenRun {
+  return { run: { ...run, claims: [] }, disturbances, failure: { kind, line, message } };
+}
+
+/** The search lost nothing, so this is either a deadlock or the work of one of the design's own faults. */
+function isStuckByTiming({ asWritten }: CaseBaseline, { run, disturbances }: DisturbedRun): boolean {
+  return (
+    run.ending === 'stranded' &&
+    asWritten.ending === 'finished' &&
+    hasLoss(asWritten.records) &&
+    !disturbances.some(isLoss)
+  );
+}
+
+export const isLoss = ({ kind }: Pick<Disturbance, 'kind'>): boolean => kind === 'drop' || kind === 'kill';
+
+/** A loop elsewhere can keep a deadlocked run going. @returns the waits that neither a loss nor the run as written explains. */
+function suspectWaiters({ asWritten }: CaseBaseline, run: DesignRun): Waiter[] {
+  if (run.ending !== 'cutShort' || run.plan.claims.some(({ kind }) => kind === 'bug')) return [];
+  const expected = new Set(longWaiters(asWritten).map(({ line }) => line));
+  const suspects = longWaiters(run).filter(({ line }) => !expected.has(line));
+  return suspects.length > 0 && hasLoss(run.records) ? [] : suspects;
+}
+
+function longWaiters({ waiting, records, endMs }: DesignRun): Waiter[] {
+  return waiting.filter(({ seq }) => preludeMs + endMs - records[seq]!.atMs >= notableWaitMs);
+}

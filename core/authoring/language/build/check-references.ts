@@ -1,0 +1,229 @@
+/** Checks the faults, expectations and settings of a script against the setup that was built from it. */
+import { typedName, typedStore } from '../parse/spellings.ts';
+import { canInject, faultKinds, injectableKinds, serverNames } from '../../../simulator/scenario/faults.ts';
+import { formatList } from '../../../text/sentence.ts';
+import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
+import type { Counter, ScriptEvent } from '../parse/events.ts';
+import { eventsIn, type Expectation, type ScheduledFault, type Script } from '../parse/script.ts';
+import { hostNamed, serviceOf } from '../parse/services.ts';
+import { topics, type Topic } from './participants.ts';
+import { messageEnds, type Setup } from './setup.ts';
+
+interface Scope {
+  setup: Setup;
+  /** ZooKeeper's, if the run uses it. */
+  servers: readonly string[];
+  service: string | undefined;
+}
+
+type SourceLine = Pick<ScheduledFault, 'line'>;
+
+export function checkReferences(script: Script, setup: Setup, topic: Topic): Diagnostic[] {
+  const { faults, expects, settings, lines } = script;
+  const usesZooKeeper = Object.keys(setup.actors).some((address) => address.endsWith('/session'));
+  const service = serviceOf(settings);
+  const scope = { setup, service, servers: usesZooKeeper ? serverNames(settings.servers ?? 1) : [] };
+  const statements = [...faults, ...expects];
+  const zooKeeperSettings = [
+    lines.sessionTimeoutMs,
+    lines.tickMs,
+    lines.minSessionMs,
+    lines.maxSessionMs,
+    lines.servers,
+    service ? undefined : lines.client,
+  ];
+  const misplaced = usesZooKeeper ? [] : zooKeeperSettings.filter((line) => line !== undefined);
+  return [
+    ...faults.flatMap((fault) => checkFault(fault, scope) ?? []),
+    ...expects.flatMap((expectation) =>
+      eventsIn(expectation).flatMap((event) => checkEvent(expectation, event, scope) ?? []),
+    ),
+    ...statements.flatMap((statement) => {
+      const counter = 'claim' in statement && 'counter' in statement.claim ? [statement.claim.counter.id] : [];
+      const observed = [...counter, ...eventsIn(statement).map(({ does }) => does)];
+      return observed.flatMap((what) => checkPossible(statement.line, what, setup, topic) ?? []);
+    }),
+    ...(topic === 'call' ? statements.flatMap((statement) => checkCallEvents(statement, setup) ?? []) : []),
+    ...misplaced.map((line) => diagnosticAt(line, 'inapplicable', 'This run has no ZooKeeper sessions')),
+  ];
+}
+
+function checkName({ line }: SourceLine, name: string, { setup, servers, service }: Scope): Diagnostic | undefined {
+  if (setup.names.includes(name) || servers.includes(name)) return undefined;
+  const names = setup.names.map((id) => typedName(id, setup));
+  const all = [...new Set([...names, ...servers])];
+  const known =
+    names.length > 6
+      ? `${names.slice(0, 3).join(', ')} … ${names.at(-1)}`
+      : [...all, ...(service ? ['the server'] : [])].join(', ');
+  return diagnosticAt(
+    line,
+    'unknown-name',
+    `Unknown name “${setup.naming.spellingOf(name) ?? name}”; this text has ${known}`,
+  );
+}
+
+function checkEvent(source: SourceLine, { who, count, does, path }: ScriptEvent, scope: Scope): Diagnostic | undefined {
+  const { names, holds, sources, paths = [] } = scope.setup;
+  const { line } = source;
+  const isGroup = count !== undefined || who === 'somebody';
+  // In a run of calls, the names mix callers and services. Only a run about overload has a group: its first callers.
+  if (isGroup && holds === undefined && !sources && (count || does !== 'wait'))
+    return diagnosticAt(
+      line,
+      'unknown-name',
+      `Who? This text has ${names.map((id) => typedName(id, scope.setup)).join(', ')}`,
+    );
+  const unknown = isGroup || who === 'nobody' ? undefined : checkName(source, who, scope);
+  if (unknown || does !== 'hold') return unknown;
+  const locks = paths.join(', ');
+  if (path === undefined)
+    return paths.length > 1 ? diagnosticAt(line, 'unknown-name', `Which lock? This text has ${locks}`) : undefined;
+  if (paths.includes(path)) return undefined;
+  return diagnosticAt(line, 'unknown-name', `There is no ${path} here; this text has ${locks}`);
+}
+
+function checkCallEvents(statement: ScheduledFault | Expectation, setup: Setup): Diagnostic | undefined {
+  const { names, starts, partitionable = '', calling } = setup;
+  const inapplicable = (message: string) => diagnosticAt(statement.line, 'inapplicable', message);
+  const isAlways = 'claim' in statement && 'how' in statement.claim && statement.claim.how === 'always';
+  for (const { who, does, count, isState } of eventsIn(statement)) {
+    const isCaller = Object.hasOwn(starts, who);
+    if ((does === 'wait' || does === 'throttle') && !isCaller && (names.includes(who) || who === 'nobody'))
+      return inapplicable(
+        `That can be said only of a first caller, such as ${typedName(Object.keys(starts)[0]!, setup)}`,
+      );
+    if (count ? isState && count.least < Infinity : who === 'somebody' && isAlways)
+      return inapplicable('With “always” or “never”, name one caller, “everybody” or “nobody”');
+    if (does !== 'recover') continue;
+    if ('when' in statement)
+      return inapplicable('A fault can’t wait for a recovery, which shows only at the end of the run');
+    if (!names.includes(who) || isCaller || who === 'breaker')
+      return inapplicable(
+        `Only a service recovers, as in “expect ${typedName(partitionable, setup)} recovers before 40 s”`,
+      );
+    if (!calling) return inapplicable('A recovery needs calls that go on, as in “web calls payments 2 times a second”');
+  }
+  return undefined;
+}
+
+function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undefined {
+  const { setup, servers, service } = scope;
+  const { names, faultTypes, partitionable } = setup;
+  const { type, targets } = scheduled.fault;
+  if (canInject('simulator', type, 'message')) return checkMessageFault(scheduled, scope);
+  const isServiceFault = canInject('simulator', type, 'service');
+  const isService = (name: string) =>
+    !names.includes(name) && (name === 'server' || hostNamed(name) === (service ?? 'ZooKeeper'));
+  const serviceTarget = service || isServiceFault ? targets.find(isService) : undefined;
+  const unknown = [
+    ...targets.map((name) => (name === serviceTarget ? undefined : checkName(scheduled, name, scope))),
+    ...eventsIn(scheduled).map((event) => checkEvent(scheduled, event, scope)),
+  ].find(Boolean);
+  if (unknown) return unknown;
+  const invalid = (message: string) => diagnosticAt(scheduled.line, 'invalid-fault', message);
+  const list = (types: Setup['faultTypes']) => formatList(types.map((kind) => faultKinds[kind].name));
+  if (type === 'partition' && partitionable !== undefined && targets.some((name) => name !== partitionable))
+    return invalid(`Only ${typedName(partitionable, setup)} can be partitioned here, which cuts off all its callers`);
+  if (!faultTypes.includes(type)) return invalid(`The faults for this run are ${list(faultTypes)}`);
+  if (isServiceFault && !serviceTarget) return invalid(`${typedName(targets[0]!, setup)} isn’t a server`);
+  const { needsServers } = faultKinds[type];
+  if (needsServers === 'several' && servers.length === 1) return invalid('That needs “3 servers”');
+  const hitsServer = serviceTarget !== undefined || targets.some((name) => servers.includes(name));
+  if (hitsServer && !isServiceFault && !canInject('simulator', type, 'server'))
+    return invalid(`The faults for a server are ${list(injectableKinds('simulator', 'server'))}`);
+  if (needsServers === 'one' && servers.length > 1) return invalid('That doesn’t work with several servers yet');
+  return undefined;
+}
+
+/** Every kind of run has these. */
+function checkMessageFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undefined {
+  const { line, fault } = scheduled;
+  if (fault.nth === 0) return diagnosticAt(line, 'invalid-fault', 'Messages are counted from 1');
+  const names = [...messageEnds(scope.setup, scope.servers).keys()];
+  const ends = { setup: { ...scope.setup, names }, servers: [], service: undefined };
+  return [
+    ...fault.targets.map((name) => checkName(scheduled, name, ends)),
+    ...eventsIn(scheduled).map((event) => checkEvent(scheduled, event, scope)),
+  ].find(Boolean);
+}
+
+type Observable = ScriptEvent['does'] | Counter['id'];
+
+/** The events and counters of each topic. A message about a missing one shows the first topic that has it. */
+const observables: Readonly<Record<Topic, readonly Observable[]>> = {
+  take: [
+    'hold',
+    'letGo',
+    'lose',
+    'done',
+    'giveUp',
+    'expire',
+    'write',
+    'refuse',
+    'deadlock',
+    'holder',
+    'falseHolder',
+    'job',
+    'worker',
+    'strayWrite',
+    'lateWrite',
+    'lostUpdate',
+    'refusedWrite',
+  ],
+  stand: ['lead', 'lose', 'expire', 'write', 'refuse', 'leader', 'falseLeader', 'lateWrite', 'refusedWrite'],
+  register: ['findable', 'missing', 'expire'],
+  call: [
+    'open',
+    'close',
+    'succeed',
+    'giveUp',
+    'call',
+    'failedCall',
+    'refusedCall',
+    'throttledCall',
+    'throttle',
+    'wait',
+    'recover',
+  ],
+  pay: ['charge', 'succeed', 'giveUp', 'call'],
+};
+
+const topicExamples: Readonly<Record<Topic, string>> = {
+  take: 'ana takes /lock',
+  stand: 'ana and bo stand for leader',
+  register: 'ana registers /services/ana',
+  call: 'web calls payments',
+  pay: 'shop pays the bank',
+};
+
+export function needsTopic(line: number, topic: Topic): Diagnostic {
+  const message = `That needs a text that begins like “${topicExamples[topic]}”`;
+  return diagnosticAt(line, topic === 'pay' ? 'needs-payment' : 'inapplicable', message);
+}
+
+/** Rejects an event or a counter that can't occur in this run: an expectation that can't fail would check nothing. */
+function checkPossible(line: number, what: Observable, setup: Setup, topic: Topic): Diagnostic | undefined {
+  const inapplicable = (message: string) => diagnosticAt(line, 'inapplicable', message);
+  // Somebody's own code makes a payment as it makes any call.
+  const isInTopic =
+    observables[topic].includes(what) || (setup.sources && ['failedCall', 'throttledCall', 'wait'].includes(what));
+  if (/write|refuse$/i.test(what) && isInTopic && !setup.written)
+    return inapplicable('Nothing is written here: add “write the report” to what the clients do');
+  if ((what === 'lateWrite' || what === 'strayWrite') && setup.isGuarded === false)
+    return inapplicable('No write can be late or without the lock here: there is no lock that all writers take');
+  if (what === 'lostUpdate' && !setup.isRead)
+    return inapplicable(
+      `A lost update needs a read first: add “read ${typedStore(setup.written?.name ?? 'report', setup)}” to what the clients do, or expect a late write`,
+    );
+  if (setup.paths?.length === 0 && ['hold', 'letGo', 'lose', 'falseHolder', 'deadlock'].includes(what))
+    return inapplicable('There is no lock here');
+  if (setup.sources && topic === 'call' && !isInTopic)
+    return inapplicable(
+      'This text is about calls: expect something like “no throttled call” or “nobody waits longer than 5 s”',
+    );
+  if (topic === 'stand' && ['worker', 'holder', 'falseHolder'].includes(what))
+    return inapplicable('This text is about an election: write “expect no false leader”');
+  const itsTopic = topics.find((other) => observables[other].includes(what))!;
+  return isInTopic ? undefined : needsTopic(line, itsTopic);
+}

@@ -1,0 +1,218 @@
+/**
+ * Finds the faults that hit nothing, from the trace alone.
+ *
+ * A fault hits if its target has anything to do while it lasts, even if the run turns out the same: a holder that is frozen for a moment
+ * has survived a fault. One that is frozen when it has long been done has not met one.
+ */
+import { faultRecordsOf, faultOf, killed } from '../../../analysis/facts/faults.ts';
+import { effectsIn, type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
+import { ownRequestsOf } from '../../../analysis/facts/requests.ts';
+import { expiriesOf } from '../../../analysis/facts/sessions.ts';
+import { attemptsAt, callsTo } from '../../../analysis/facts/calls.ts';
+import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import { type StateMark, wordsFor } from '../../../pictures/frame/reading/words.ts';
+import { isServer } from '../../../simulator/scenario/faults.ts';
+import { counted } from '../../../text/count.ts';
+import { numberOf, textOf } from '../../../trace/fields.ts';
+import { machineOf, participantOf } from '../../../trace/participant-of.ts';
+import type { Trace, Typed } from '../../../trace/record.ts';
+import { directCallers, messageEnds, type Setup } from '../build/setup.ts';
+import type { FaultSentence } from '../parse/faults.ts';
+import { calledName, clientsIn } from './event-times.ts';
+import { nameInSentence } from './wording.ts';
+
+/** @returns why a fault that begins at `fromMs` hits nothing, as a clause; undefined if it hits. */
+export function whyMissed(fault: FaultSentence, fromMs: number, run: RunView, setup: Setup): string | undefined {
+  const { type, targets, forMs } = fault;
+  if (forMs === 0 && (type === 'pause' || type === 'partition' || type === 'delay')) return 'it lasts no time';
+  const ifDone = () => whyOnlyHeartbeats(targets, fromMs, run, setup);
+  if (type === 'drop' || type === 'delay') return whyNoMessage(fault, fromMs, run, setup) ?? ifDone();
+  if (type === 'loseReply' || type === 'loseRequest') return whyNothingLost(fault, fromMs, run) ?? ifDone();
+  if (type === 'kill' && run.trace.header.ownCode?.unseenOutagesMs?.includes(fromMs)) return undefined;
+  const lastsMs = forMs ?? (type === 'disconnect' || type === 'expire' ? 0 : Infinity);
+  const span = { fromMs, toMs: fromMs + lastsMs };
+  const reasons = targets.map((who) => {
+    if (type === 'hang') return whyNoHang(who, span, run, setup);
+    if (who === calledName(setup)) return whyNoCall(span, type === 'kill', run, setup);
+    return setup.names.includes(who) ? whyInactive(who, span, run, setup) : whyAllInactive(span, run, setup);
+  });
+  return reasons.includes(undefined) ? undefined : reasons[0];
+}
+
+/** @returns why no call meets a service while it is slow or failing, as a clause; undefined if one does. */
+export function whyUnmet(span: Interval, isSlow: boolean, run: RunView, setup: Setup): string | undefined {
+  // A call that is being served when the change comes isn't affected by it.
+  const dequeued = setup.workers ? effectsIn(stepsOf(run.trace, setup.workers), 'work') : [];
+  const calls = [...callsTo(run.trace, setup.served), ...(isSlow ? dequeued : [])].map(instant);
+  return calls.some((call) => overlaps(call, span)) ? undefined : describeNoCall(calls, span, setup);
+}
+
+/** @returns why a service that was to fail calls fails none, as a clause; undefined if it does. */
+export function whyNoFailure(span: Interval, run: RunView, setup: Setup): string | undefined {
+  const isFailure = (effect: Typed) => 'status' in effect || textOf(effect['message'], 'error') === 'broken';
+  const calls = callsTo(run.trace, setup.served).filter((call) => overlaps(instant(call), span));
+  const ids = new Set(calls.map(({ event }) => textOf(event, 'call')));
+  const effects = stepsOf(run.trace, setup.served).flatMap((step) => step.effects.filter(isFailure));
+  if (effects.some((effect) => ids.has(textOf(effect, 'id') ?? textOf(effect['message'], 'call')))) return undefined;
+  return (
+    whyUnmet(span, false, run, setup) ??
+    `${nameInSentence(calledName(setup)!, setup)} gets ${counted(calls.length, 'calls')}, and fails none`
+  );
+}
+
+/** Both ends count, since what a fault holds back happens at the instant it ends. */
+function overlaps(a: Interval, b: Interval): boolean {
+  return a.fromMs <= b.toMs + 0.01 && b.fromMs <= a.toMs + 0.01;
+}
+
+const instant = ({ atMs }: { atMs: number }): Interval => ({ fromMs: atMs, toMs: atMs });
+
+function countSent(trace: Trace, from: string | undefined, to: string | undefined, fromMs: number): number {
+  const sends = trace.records.filter((record) => record.kind === 'send');
+  return sends.filter(
+    (send) => send.atMs >= fromMs - 0.0005 && participantOf(send.actor) === from && participantOf(send.to) === to,
+  ).length;
+}
+
+function whyNoMessage(
+  { targets, nth = 1 }: FaultSentence,
+  fromMs: number,
+  run: RunView,
+  setup: Setup,
+): string | undefined {
+  const servers = new Set(run.trace.records.map(({ actor }) => actor).filter(isServer));
+  const ends = messageEnds(setup, [...servers]);
+  const [from, to] = targets as [string, string];
+  const count = countSent(run.trace, ends.get(from), ends.get(to), fromMs);
+  if (count >= nth) return undefined;
+  if (from !== to && [...directCallers(setup.actors, from, to), ...directCallers(setup.actors, to, from)].length > 0)
+    return `in this run, no network lies between ${nameInSentence(from, setup)} and ${nameInSentence(to, setup)}`;
+  const messages = count === 0 ? 'no message' : `only ${counted(count, 'messages')}`;
+  return `from then on, ${nameInSentence(from, setup)} sends ${messages} to ${nameInSentence(to, setup)}`;
+}
+
+function whyNothingLost({ type }: FaultSentence, fromMs: number, { trace }: RunView): string | undefined {
+  const links = faultRecordsOf(trace)
+    .filter((record) => record.fault.type === 'cut' && Math.abs(Number(record.fault['fromMs']) - fromMs) <= 0.01)
+    .map((record) => faultOf(record).between ?? []);
+  // A real run records only what its clients send, and calls every server `ensemble`.
+  const sentOver = ([to, from = '']: readonly string[]) =>
+    trace.header.vantage === 'client'
+      ? countSent(trace, isServer(from) ? to : from, 'ensemble', fromMs)
+      : countSent(trace, from, to, fromMs);
+  if (links.some((link) => sentOver(link) > 0)) return undefined;
+  return `no ${type === 'loseReply' ? 'reply' : 'request'} is sent from then on`;
+}
+
+/** A client that is done may stay connected. */
+function whyOnlyHeartbeats(ends: readonly string[], fromMs: number, run: RunView, setup: Setup): string | undefined {
+  const who = setup.holds === undefined ? undefined : ends.find((name) => setup.names.includes(name));
+  return who === undefined ? undefined : whyInactive(who, { fromMs, toMs: Infinity }, run, setup);
+}
+
+function whyNoHang(who: string, span: Interval, run: RunView, setup: Setup): string | undefined {
+  const hangs = stepsOf(run.trace).some(
+    (step) =>
+      step.event.type === 'hang' &&
+      step.from !== step.to &&
+      participantOf(step.actor) === who &&
+      step.atMs >= span.fromMs,
+  );
+  return hangs ? undefined : `${nameInSentence(who, setup)} isn’t at work then`;
+}
+
+/** @param forgets whether the service loses its memory, which matters between two tries of a payment. */
+function whyNoCall(span: Interval, forgets: boolean, { trace }: RunView, setup: Setup): string | undefined {
+  const served = setup.served!;
+  const working = effectsIn(stepsOf(trace, setup.workers ?? served), 'work').map(({ atMs, effect }) => ({
+    fromMs: atMs,
+    toMs: atMs + (numberOf(effect, 'forMs') ?? 0),
+  }));
+  // An error that takes time needs no worker, and a kill resets even a connection whose reply was lost.
+  const disrupted = [...ownRequestsOf(trace).values()].flatMap(({ sent, ended }) =>
+    ended && (ended.event['isReset'] || numberOf(ended.event['outcome'], 'status'))
+      ? { fromMs: sent.atMs, toMs: ended.atMs }
+      : [],
+  );
+  const calls = [...attemptsAt(trace, served).map(instant), ...working, ...disrupted];
+  // A process that is down or cut off takes no step, so its messages count too.
+  const isProcess = setup.partitionable === undefined;
+  const isOwn = (address: string) => participantOf(address) === participantOf(served);
+  const messages = isProcess ? trace.records.filter((record) => isMessage(record, isOwn)).map(instant) : [];
+  const busy = [...calls, ...messages];
+  if (busy.some((interval) => overlaps(interval, span))) return undefined;
+  const { lastMs, nextMs } = around(busy, span);
+  if (forgets && isProcess && lastMs !== undefined && nextMs !== undefined) return undefined;
+  return describeNoCall(busy, span, setup);
+}
+
+function describeNoCall(calls: readonly Interval[], span: Interval, setup: Setup): string {
+  const { lastMs, nextMs } = around(calls, span);
+  const name = nameInSentence(calledName(setup)!, setup);
+  if (nextMs !== undefined) return `no call reaches ${name} until ${setup.naming.instant(nextMs)}`;
+  if (lastMs !== undefined) return `the last call to ${name} is over at ${setup.naming.instant(lastMs)}`;
+  return `no call ever reaches ${name}`;
+}
+
+function isMessage(record: Trace['records'][number], isOwn: (address: string) => boolean): boolean {
+  if (record.kind === 'send') return isOwn(record.to) || isOwn(record.actor);
+  return (record.kind === 'arrive' || record.kind === 'lost') && isOwn(record.actor);
+}
+
+function whyInactive(who: string, span: Interval, run: RunView, setup: Setup): string | undefined {
+  const active = activeTimes(who, run, setup);
+  if (active.some((interval) => overlaps(interval, span))) return undefined;
+  const { lastMs, nextMs } = around(active, span);
+  // A client connects before it starts, and one whose session is gone by then starts differently.
+  const isExpiry = ({ who: owner, record }: { who: string; record: { atMs: number } }) =>
+    owner === who && span.fromMs <= record.atMs && record.atMs <= (nextMs ?? -1);
+  if (lastMs === undefined && expiriesOf(run.trace).some(isExpiry)) return undefined;
+  const name = nameInSentence(who, setup);
+  if (lastMs !== undefined && faultRecordsOf(run.trace).some((fault) => fault.atMs === lastMs && killed(fault) === who))
+    return `${name} has been dead since ${setup.naming.instant(lastMs)}`;
+  if (nextMs === undefined && lastMs !== undefined) return `${name} is done at ${setup.naming.instant(lastMs)}`;
+  if (nextMs !== undefined && lastMs === undefined) return `${name} starts only at ${setup.naming.instant(nextMs)}`;
+  return `${name} has nothing to do then`;
+}
+
+/** A fault of a server hits if any client is active. */
+function whyAllInactive(span: Interval, run: RunView, setup: Setup): string | undefined {
+  const active = clientsIn(setup).flatMap((who) => activeTimes(who, run, setup));
+  if (active.some((interval) => overlaps(interval, span))) return undefined;
+  const { lastMs, nextMs } = around(active, span);
+  if (nextMs !== undefined) return `nobody needs the server until ${setup.naming.instant(nextMs)}`;
+  return `nobody needs the server after ${setup.naming.instant(lastMs ?? 0)}`;
+}
+
+/** The end of the last interval before a span, and the start of the first one after it. */
+function around(intervals: readonly Interval[], span: Interval): { lastMs?: number; nextMs?: number } {
+  const found: { lastMs?: number; nextMs?: number } = {};
+  for (const { fromMs, toMs } of intervals) {
+    if (toMs < span.fromMs) found.lastMs = Math.max(found.lastMs ?? 0, toMs);
+    else found.nextMs = Math.min(found.nextMs ?? Infinity, fromMs);
+  }
+  return found;
+}
+
+const restingMarks: readonly StateMark[] = ['idle', 'done', 'lost'];
+
+/** When any of a participant's machines is neither idle nor finished. An open session alone doesn't count. */
+function activeTimes(who: string, { trace, words }: RunView, setup: Setup): Interval[] {
+  const times: Interval[] = [];
+  const open = new Map<string, Interval>();
+  const close = (actor: string, atMs: number) => {
+    const interval = open.get(actor);
+    if (interval) interval.toMs = atMs;
+    open.delete(actor);
+  };
+  for (const record of trace.records) {
+    const { actor, atMs } = record;
+    if (killed(record) === who) for (const address of open.keys()) close(address, atMs);
+    if (record.kind !== 'step' || participantOf(actor) !== who || machineOf(actor) === 'session') continue;
+    if (restingMarks.includes(wordsFor(words, actor, record.to).mark)) close(actor, atMs);
+    else if (!open.has(actor)) times.push(open.set(actor, { fromMs: atMs, toMs: Infinity }).get(actor)!);
+  }
+  // One that is dead when it should start takes no step.
+  const startMs = setup.starts[who];
+  return startMs === undefined ? times : [instant({ atMs: startMs }), ...times];
+}

@@ -1,0 +1,218 @@
+/** What a run leaves untested: faults that hit nothing, and expectations that it can't decide. */
+import type { Interval } from '../../../analysis/facts/steps.ts';
+import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import { formatLongDuration } from '../../../text/duration.ts';
+import { formatList } from '../../../text/sentence.ts';
+import type { Setup } from '../build/setup.ts';
+import type { CutShort } from './cut-short.ts';
+import type { Action } from '../parse/actions.ts';
+import type { Assertion, Declaration, Expectation, ScheduledFault, Script } from '../parse/script.ts';
+import { calledName, clientsIn, hasBreaker, timesOf } from './event-times.ts';
+import { describeNever, type Judgement } from './judge.ts';
+import { whyMissed, whyNoFailure, whyUnmet } from './missed-faults.ts';
+import type { TimedFault } from './next-fault.ts';
+import { lockHarms } from './occurrences.ts';
+import { nameInSentence } from './wording.ts';
+
+/** A script, and its run if it has no diagnostics. */
+export interface JudgedScript {
+  script: Script;
+  setup?: Setup;
+  run?: RunView;
+  /** For each `expect`, in order. With `unknown`, a real run can't tell, and `holds` only says that it found no failure. */
+  judged?: readonly (Judgement &
+    Pick<Expectation, 'line' | 'text'> & { cut?: CutShort | undefined; unknown?: Untested })[];
+  /** The faults that were injected, each with its time. */
+  injected?: readonly TimedFault[];
+  /** Faults that wait for something that never happens. */
+  idle?: readonly ScheduledFault[];
+  /** Set if the run ended before the story did. An expectation about a later time has a run, and a `cut`, of its own. */
+  cut?: CutShort | undefined;
+}
+
+/** A line of a text that its run didn't test. */
+export interface Untested {
+  line: number;
+  code: 'fault-hits-nothing' | 'fault-never-comes' | 'cut-short' | 'nothing-to-judge' | 'interrupted' | 'unobserved';
+  /** The reason, as a sentence. */
+  says: string;
+}
+
+/** `atMs` is the earliest time at which the fault could have had an effect. */
+type MissedFault = Untested & { atMs: number };
+
+export interface Coverage {
+  /** Faults first. Empty if everything was tested. */
+  untested: readonly Untested[];
+  /** The lines of the expectations whose result says nothing because of that. */
+  undecided: readonly number[];
+}
+
+export function coverageOf(played: JudgedScript): Coverage {
+  const { script, run, setup, judged = [], cut } = played;
+  if (!run || !setup) return { untested: [], undecided: [] };
+  const missed = [...missedFaults(played, run, setup), ...unmetChanges(script, run, setup)];
+  const open = script.expects.flatMap(({ line, claim }, at): Untested[] => {
+    const { holds, isWitnessed, isVacuous, says, unknown, cut: own = cut } = judged[at]!;
+    if (unknown) return [unknown];
+    const isDecided = isWitnessed && !(own && (holds || own.limit in stopCodes) && liesBeyond(claim, own));
+    if (own && !isDecided && !isOver(claim, own, run, setup))
+      return [{ line, code: stopCodes[own.limit] ?? 'cut-short', says: describeCut(own, setup) }];
+    const why = isVacuous ? says : whyPointless(claim, setup);
+    return why === undefined ? [] : [{ line, code: 'nothing-to-judge', says: why }];
+  });
+  if (cut && script.expects.length === 0)
+    open.push({
+      line: script.declarations[0]!.line,
+      code: stopCodes[cut.limit] ?? 'cut-short',
+      says: describeCut(cut, setup),
+    });
+  const stands = (claim: Assertion, judgement: Judgement) =>
+    standsWithoutFault(claim, judgement) ||
+    missed.every((fault) => !judgement.holds && isOver(claim, fault, run, setup));
+  const undecided = script.expects.filter(
+    ({ line, claim }, at) => open.some((untested) => untested.line === line) || !stands(claim, judged[at]!),
+  );
+  return {
+    untested: [...missed.sort((a, b) => a.line - b.line), ...open].map(({ line, code, says }) => ({
+      line,
+      code,
+      says,
+    })),
+    undecided: undecided.map(({ line }) => line),
+  };
+}
+
+const stopCodes: Partial<Record<CutShort['limit'], Untested['code']>> = {
+  interrupt: 'interrupted',
+  observer: 'unobserved',
+};
+
+/** Whether a real run knows nothing of the line, which then neither holds nor fails. */
+export const isUnknown = ({ code }: Untested): boolean => code === 'interrupted' || code === 'unobserved';
+
+const limits = {
+  time: 'the longest that a run can be',
+  calls: 'at the most calls that a run can have',
+  records: 'at the most steps that a run can have',
+  interrupt: 'because it was interrupted',
+  observer: 'because the observing session lost its connection',
+};
+const doings = { waits: 'still waits', works: 'is still at work', leads: 'still leads', calls: 'still calls' };
+
+function describeCut({ atMs, busy, faults, limit }: CutShort, setup: Setup): string {
+  const ends = `The run is cut short at ${setup.clockMs === undefined ? formatLongDuration(atMs) : setup.naming.instant(atMs)}`;
+  const [first, ...others] = busy;
+  if (first) {
+    const more =
+      others.length > 0 ? [`${others.length} more ${others.length === 1 ? 'hasn’t' : 'haven’t'} finished`] : [];
+    return `${ends}, while ${formatList([`${nameInSentence(first.who, setup)} ${doings[first.does]}`, ...more])}.`;
+  }
+  return faults.length > 0 ? `${ends}, before every fault has had its effect.` : `${ends}, ${limits[limit]}.`;
+}
+
+function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunView, setup: Setup): MissedFault[] {
+  const neverCome = idle.flatMap(({ line, when }): MissedFault[] => {
+    if (!('after' in when)) return [];
+    const says = `${run.capitalize(describeNever(when.after, run, setup))}, so the fault never comes.`;
+    return [{ line, atMs: when.byMs, code: 'fault-never-comes', says }];
+  });
+  const hitNothing = injected.flatMap(({ scheduled: { line, fault }, fromMs }): MissedFault[] => {
+    // Nothing is known of what follows the cut.
+    const why = cut && fromMs >= cut.atMs ? undefined : whyMissed(fault, fromMs, run, setup);
+    return why === undefined ? [] : [hitsNothing(line, fromMs, why, run)];
+  });
+  return [...neverCome, ...hitNothing];
+}
+
+function hitsNothing(line: number, atMs: number, why: string, run: RunView): MissedFault {
+  const when = atMs === 0 ? 'at the start' : `at ${run.instant(atMs)}`;
+  return { line, atMs, code: 'fault-hits-nothing', says: `The fault ${when} hits nothing: ${why}.` };
+}
+
+interface ServiceChange extends Interval {
+  line: number;
+  does: Action['does'];
+  /** How long a call takes, or the share of calls that fail. */
+  level: number;
+}
+
+/** `10 s: payments takes 3 s` is a fault too, unless it makes things better. */
+function unmetChanges({ declarations }: Script, run: RunView, setup: Setup): MissedFault[] {
+  const changes = declarations
+    .filter(({ names }) => names.includes(calledName(setup) ?? ''))
+    .flatMap(changesIn)
+    .sort((a, b) => a.fromMs - b.fromMs);
+  return changes.flatMap((change, at) => {
+    const replaces = ({ does, toMs }: ServiceChange) =>
+      does === change.does && does !== 'failNext' && toMs === Infinity;
+    if (change.level <= (changes.slice(0, at).findLast(replaces)?.level ?? 0)) return [];
+    const toMs = Math.min(change.toMs, changes.slice(at + 1).find(replaces)?.fromMs ?? Infinity);
+    const why = whyChangeMissed(change, { fromMs: change.fromMs, toMs }, run, setup);
+    return why === undefined ? [] : [hitsNothing(change.line, change.fromMs, why, run)];
+  });
+}
+
+/** A simulated text may be about a rare failure, but a test of real code needs one to happen. */
+function whyChangeMissed(
+  { does, fromMs, toMs }: ServiceChange,
+  span: Interval,
+  run: RunView,
+  setup: Setup,
+): string | undefined {
+  if (does === 'failNext' || (does === 'fail' && run.trace.header.ownCode)) return whyNoFailure(span, run, setup);
+  return fromMs > 0 || toMs < Infinity ? whyUnmet(span, does === 'last', run, setup) : undefined;
+}
+
+function changesIn({ line, atMs: fromMs = 0, actions }: Declaration): ServiceChange[] {
+  return actions.flatMap((action): ServiceChange[] => {
+    if (action.does === 'failNext') return [{ line, does: action.does, level: 1, fromMs, toMs: Infinity }];
+    if (action.does !== 'last' && action.does !== 'fail') return [];
+    const level = action.does === 'last' ? action.ms : action.calls / action.of;
+    return [{ line, does: action.does, level, fromMs, toMs: fromMs + (action.forMs ?? Infinity) }];
+  });
+}
+
+export const needsBreaker = (claim: Assertion): boolean =>
+  'counter' in claim ? claim.counter.id === 'refusedCall' : ['open', 'close'].includes(claim.event.does);
+
+/** @returns a sentence if an expectation is about something that this run doesn't have, so that no run could test it. */
+function whyPointless(claim: Assertion, setup: Setup): string | undefined {
+  if (needsBreaker(claim) && !hasBreaker(setup)) return 'This text has no breaker.';
+  const needsLimit = 'counter' in claim ? claim.counter.id === 'throttledCall' : claim.event.does === 'throttle';
+  if (needsLimit && !setup.workers) return 'Nothing can be throttled: the service has no capacity and no rate limit.';
+  if ('counter' in claim) return undefined;
+  const { who, does, isState } = claim.event;
+  const isCaller = clientsIn(setup).includes(who) || !setup.names.includes(who);
+  if (!isCaller && (does === 'succeed' || does === 'giveUp'))
+    return `Only a caller succeeds or fails, and ${nameInSentence(who, setup)} isn’t one.`;
+  const canLast = (isState === true && !setup.sources) || ['lead', 'succeed', 'giveUp', 'open', 'close'].includes(does);
+  const isAlways = 'how' in claim && claim.how === 'always';
+  return isAlways && !canLast ? 'That happens at an instant, so it can’t always be true.' : undefined;
+}
+
+/** What still holds when a run is cut short may not hold at a later time. */
+function liesBeyond({ bound }: Assertion, { atMs }: CutShort): boolean {
+  return bound !== undefined && bound.is !== 'before' && 'atMs' in bound.than && bound.than.atMs > atMs;
+}
+
+/** Whether the part of the run that an expectation is about lies before a time. */
+function isOver({ bound }: Assertion, { atMs }: { atMs: number }, run: RunView, setup: Setup): boolean {
+  if (!bound || bound.is === 'after') return false;
+  if ('atMs' in bound.than) return bound.than.atMs <= atMs;
+  return timesOf(bound.than.after, run, setup).some(({ fromMs }) => fromMs <= atMs);
+}
+
+const troubles: readonly string[] = [
+  ...[...lockHarms, 'refusedWrite', 'failedCall', 'refusedCall', 'throttledCall'],
+  ...['lose', 'expire', 'giveUp', 'refuse', 'missing', 'open', 'throttle', 'wait'],
+];
+
+/** What went wrong did go wrong, whatever a fault missed. That all went well may be only because it missed. */
+function standsWithoutFault(claim: Assertion, { holds, isWitnessed = false }: Judgement): boolean {
+  if (!holds) return isWitnessed;
+  if ('counter' in claim)
+    return claim.least > (claim.counter.id === 'charge' ? 1 : 0) && [...troubles, 'charge'].includes(claim.counter.id);
+  const happens = 'least' in claim ? claim.least > 0 : claim.how === 'ever' && (claim.event.count?.least ?? 1) > 0;
+  return happens && troubles.includes(claim.event.does);
+}

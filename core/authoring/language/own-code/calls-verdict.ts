@@ -1,0 +1,156 @@
+import { isSuccess } from '../../../analysis/facts/calls.ts';
+import { chargesOf } from '../../../analysis/facts/charges.ts';
+import { callOfTry, callOutcomes, type CallOutcome } from '../../../analysis/facts/overload.ts';
+import { endsMidReply, ownRequestsOf } from '../../../analysis/facts/requests.ts';
+import { counted } from '../../../text/count.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import type { Trace } from '../../../trace/record.ts';
+import { participantsOf, runKindOf } from '../build/participants.ts';
+import { describeExcess } from '../judge/excess-load.ts';
+import { tallyOf } from '../judge/occurrences.ts';
+import { coverageOf } from '../judge/untested.ts';
+import type { Expectation } from '../parse/script.ts';
+import type { TextRun } from '../run.ts';
+
+export interface CallsVerdict {
+  status: 'holds' | 'broken' | 'unknown';
+  why: string;
+}
+
+export const untestedVerdict = (reason: string): CallsVerdict => ({ status: 'unknown', why: `Not tested: ${reason}` });
+
+export const countsCharges = ({ claim }: Expectation): boolean =>
+  ('least' in claim || claim.how === 'never') &&
+  ('counter' in claim ? claim.counter.id : claim.event.does) === 'charge';
+
+/** It holds only if every line was tested. Any expectation permits failed calls, but only a count of charges permits wrong ones. */
+export function verdictOfCalls(played: TextRun): CallsVerdict {
+  const { script, run, setup, judged } = played as Required<TextRun>;
+  const spoiled = whySpoiled(run.trace);
+  if (spoiled) return untestedVerdict(spoiled);
+  const { untested, undecided } = coverageOf(played);
+  const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
+  const harm = script.expects.some(countsCharges) ? hiddenRepeatIn(played) : harmIn(played);
+  const failure =
+    hangIn(played) ?? lostBodyIn(played) ?? (wrong ? `“${wrong.text.trim()}” is not true. ${wrong.says}` : harm);
+  const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}`;
+  if (failure !== undefined)
+    return { status: 'broken', why: failure + (played.cut ? `${unfinished}, so the run was stopped.` : '') };
+  if (untested[0]) return untestedVerdict(untested[0].says + (played.cut ? `${unfinished}.` : ''));
+  const findings = judged.length > 0 ? judged.map(({ says }) => says) : [allClear(played)];
+  const remarks = [describeExcess(script, run, setup), fetchTimeoutIn(played), caveatOf(played)].filter(Boolean);
+  return { status: 'holds', why: [...new Set(findings), ...remarks].join(' ') };
+}
+
+/** Such a call doesn't hang, but few people mean to wait that long. */
+export function fetchTimeoutIn({ run, setup }: TextRun): string | undefined {
+  const timedOut = [...ownRequestsOf(run!.trace).values()].filter(({ ended }) => ended?.event['isFetchTimeout']);
+  if (timedOut.length === 0) return undefined;
+  const endsMs = new Map(callOutcomes(run!.trace, setup!.sources!).map(({ id, toMs }) => [id, toMs]));
+  return timedOut.some(({ id, ended }) => endsMs.get(callOfTry(id))! >= ended!.atMs)
+    ? 'Node’s fetch gives up by itself after 300 s, and nothing ends the wait sooner; add a timeout that covers the body too.'
+    : undefined;
+}
+
+/** What a pass may hide. */
+function caveatOf({ run, setup }: TextRun): string | undefined {
+  if (run!.trace.header.ownCode?.unseenOutagesMs)
+    return 'The service can’t see whether anybody called while it was killed, so assert that in your test.';
+  const [calls, requests] = [callOutcomes(run!.trace, setup!.sources!), [...ownRequestsOf(run!.trace).values()]];
+  const answers = requests.filter(({ ended }) => ended && isSuccess(ended.event)).length;
+  const unanswered = calls.filter(({ result }) => result === 'answered').length - answers;
+  if (
+    unanswered > 0 &&
+    requests.some(({ sent, ended }) => (ended ? endsMidReply(ended.event) : sent.event['splitsReply']))
+  )
+    return `${counted(unanswered, 'calls')} succeeded with only part of a reply: was the rest not needed, or an error hidden?`;
+  if (unanswered > 0) return `${counted(unanswered, 'calls')} succeeded without a 200: a fallback, or a hidden error?`;
+  if (calls.length > 1 || chargesOf(run!.trace).length === 0 || requests[0]!.key === undefined) return undefined;
+  return 'With one order, a constant key passes too; “ana and bo pay the bank” tests two.';
+}
+
+/** Why nothing in the run can be judged. A look-up or a login beside the payment would count as a second charge. */
+export function whySpoiled(trace: Trace): string | undefined {
+  const reported = trace.header.ownCode?.untested?.find(({ line }) => line === undefined);
+  const [charge] = chargesOf(trace);
+  if (reported || !charge) return reported?.says;
+  const requests = [...ownRequestsOf(trace).values()];
+  const related = requests.filter(({ id }) => callOfTry(id) === charge.order);
+  const hasSeveralMethods = new Set(requests.map(({ target }) => target.split(' ')[0])).size > 1;
+  const [one, other] = new Set((hasSeveralMethods ? requests : related).map(({ target }) => target));
+  return (
+    other && `The bank takes every request for a payment, but gets both ${one} and ${other}. Send it only the payment.`
+  );
+}
+
+/** Retries without a pause and a missing timeout fail no call, so their cost is stated. */
+function allClear({ run, setup }: TextRun): string {
+  const [calls, { size }] = [callOutcomes(run!.trace, setup!.sources!), ownRequestsOf(run!.trace)];
+  const longest = formatDuration(Math.max(0, ...calls.map(({ fromMs, toMs }) => toMs - fromMs)));
+  return `Nothing goes wrong${size > calls.length ? `, but it takes ${size} requests and a wait of ${longest}` : ''}.`;
+}
+
+/** A request that is throttled does no harm if its call succeeds in the end. */
+function harmIn(played: TextRun): string | undefined {
+  const { script, run, setup } = played as Required<TextRun>;
+  const charges = chargesOf(run.trace);
+  const repeat = charges.find(({ isRepeat }) => isRepeat);
+  if (repeat) return `The same order is charged again at ${run.instant(repeat.step.atMs)}.`;
+  const failed = tallyOf('failedCall', run, setup)!;
+  const though = charges.length > 0 ? `, with ${counted(charges.length, 'charges')} made` : '';
+  if (failed.count > 0 && script.expects.length === 0) return `${run.capitalize(failed.says)}${though}.`;
+  return played.cut || runKindOf(participantsOf(script)) !== 'payments' ? undefined : unpaidOrdersIn(played);
+}
+
+/** An order may be charged although its call fails, but that charge pays for no other. */
+function unpaidOrdersIn({ run, setup }: TextRun): string | undefined {
+  const { trace } = run!;
+  const calls = callOutcomes(trace, setup!.sources!);
+  const failed = new Set(calls.filter(({ result }) => result === 'failed').map(({ id }) => id));
+  // Over HTTP, two calls may be for one order.
+  const orders = (trace.header.ownCode!.onDemand ? 1 : setup!.sources!.length) - failed.size;
+  const { length: charges } = chargesOf(trace).filter(({ order }) => !failed.has(order));
+  if (charges >= orders || (failed.size > 0 && hasSilentCall(trace, calls))) return undefined;
+  if (chargesOf(trace).length === 0) return 'The call succeeds, but nothing is charged.';
+  const succeed = orders === 1 ? '1 order succeeds' : `${orders} orders succeed`;
+  const paid = charges === 0 ? 'no charge' : `only ${counted(charges, 'charges')}`;
+  return `${succeed} with ${paid}. Does each have its own key?`;
+}
+
+/** A second charge and a missing one give the right total. A text permits a second one by naming more charges than orders. */
+function hiddenRepeatIn({ script, run, setup, cut }: TextRun): string | undefined {
+  const charges = chargesOf(run!.trace);
+  const repeat = charges.find(({ isRepeat }) => isRepeat);
+  const calls = callOutcomes(run!.trace, setup!.sources!);
+  const limits = script.expects
+    .filter(countsCharges)
+    .flatMap(({ claim }) => ('least' in claim ? [claim.least, claim.most] : []));
+  if (!repeat || cut || charges.length > calls.length || hasSilentCall(run!.trace, calls)) return undefined;
+  if (limits.some((limit) => limit > calls.length && limit < Infinity)) return undefined;
+  return `The same order is charged again at ${run!.instant(repeat.step.atMs)}, and another order is never charged.`;
+}
+
+/** If a call has no request of its own, a queue may have sent it as another's, so the charges can't be matched to orders. */
+function hasSilentCall(trace: Trace, calls: readonly CallOutcome[]): boolean {
+  const senders = new Set([...ownRequestsOf(trace).keys()].map(callOfTry));
+  return calls.some(({ id }) => !senders.has(id));
+}
+
+/** A text may permit failed calls, but never one that hangs. */
+function hangIn({ run, setup }: TextRun): string | undefined {
+  const hung = callOutcomes(run!.trace, setup!.sources!).find(({ toMs }) => toMs === Infinity);
+  if (!hung) return undefined;
+  const requests = [...ownRequestsOf(run!.trace).values()];
+  const cause = requests.some(({ ended }) => !ended)
+    ? 'a message is lost, and no timeout set during the run ends the wait'
+    : 'a request has failed, but your code neither returns nor throws';
+  return `The call that begins at ${run!.instant(hung.fromMs)} never ends: ${cause}.`;
+}
+
+function lostBodyIn({ run }: TextRun): string | undefined {
+  const retry = [...ownRequestsOf(run!.trace).values()].find(({ sent }) => sent.event['hasLostBody']);
+  return (
+    retry &&
+    `The retry of ${retry.target} at ${run!.instant(retry.sent.atMs)} has lost its body. A stream can be read only once, so create the body for each attempt.`
+  );
+}

@@ -1,0 +1,105 @@
+/** No other file of the language imports this one, so a page loads the stage's code only when it shows one. */
+import { noteSentence, hasLongNames } from './unjudged-run.ts';
+import { figureOf } from '../../pictures/frame/figure/figure-of.ts';
+import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
+import type { Stage } from '../../pictures/frame/stage/stage.ts';
+import type { Run } from '../../pictures/stage/run.ts';
+import { type AuthorsWords, sequenceOf } from '../../pictures/stage/sequence/sequence-of.ts';
+import { stageOf } from '../../pictures/stage/stage-of.ts';
+import { formatTimeOfDay } from '../../text/duration.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import { participantsOf } from './build/participants.ts';
+import { limitsOf } from './build/picture/lane-settings.ts';
+import { harmsOf } from './judge/harms.ts';
+import { occurrences } from './judge/occurrences.ts';
+import type { TextRun } from './run.ts';
+
+/** @returns the stage of a text's run; undefined for a text with diagnostics, which has no run. */
+export function stageOfText(played: TextRun): Stage | undefined {
+  const { run, setup } = played;
+  const stage = run && setup && stageOf(stagedRunOfText({ run, setup }));
+  if (stage) annotateSteps(stage, played);
+  return stage;
+}
+
+/** @param played a valid text's run. */
+export function sequenceOfText(
+  { run, setup, script, judged = [] }: TextRun,
+  notes: AuthorsWords['notes'] = script.notes,
+): Sequence {
+  const verdict = judged.map(({ says }) => says).join(' ') || undefined;
+  const { settings } = script;
+  const participants = participantsOf(script);
+  // The customer of a shop that pays only starts the run.
+  const unnamed = Object.keys(setup!.actors)
+    .filter((address) => address.endsWith('/asker'))
+    .map(participantOf)
+    .filter((who) => !setup!.names.includes(who));
+  return sequenceOf(stagedRunOfText({ run: run!, setup: setup! }), {
+    notes,
+    verdict,
+    clockMs: settings.clockMs,
+    untilMs: settings.showMs,
+    unnamed,
+    isElection: setup!.holds === 'election',
+    settingsOf: (column) => limitsOf(column, participants, setup!),
+    lockPath: setup!.paths?.length === 1 ? setup!.paths[0] : undefined,
+  });
+}
+
+export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | 'setup'>>): Run {
+  const harms = harmsOf(run, setup);
+  // The text's own figure may end before the run does, and a figure leaves out what happens at its very end.
+  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: run, endMs: run.endMs + 1 };
+  return { ...run, harms, actors: setup.actors, figure: figureOf(run.trace, spec) };
+}
+
+/** Adds what only the text knows: its times of day, its notes and its expectations. */
+export function annotateSteps(stage: Stage, played: TextRun): void {
+  const { settings, notes = [] } = played.script;
+  const { steps } = stage;
+  if (hasLongNames(played.setup!)) stage.keepsNames = true;
+  if (settings.clockMs !== undefined)
+    for (const step of steps) step.clock = formatTimeOfDay(settings.clockMs + step.atMs, 2);
+  for (const note of notes) {
+    const fault = steps.find(({ atMs, isFault }) => isFault && Math.abs(atMs - note.atMs) <= 0.5);
+    const step = fault ?? steps[stepOfEvent(stage, note.atMs)]!;
+    const sentence = noteSentence(note, settings);
+    step.text += ` ${sentence}`;
+    (step.notes ??= []).push(sentence);
+  }
+  noteExpectations(stage, played);
+}
+
+/** With more occurrences than this, only the verdict is noted, which counts them. */
+const mostNoted = 5;
+
+/** Adds each verdict's sentence to the step that decides it. One that only the whole run can confirm goes to the last. */
+function noteExpectations(stage: Stage, { script, judged = [], run, setup }: TextRun): void {
+  for (const [at, { holds, says, atMs = Infinity, failsAtMs = atMs }] of judged.entries()) {
+    const { claim } = script.expects[at]!;
+    const needsWholeRun = 'how' in claim ? claim.how !== 'ever' : claim.least === 0;
+    const decidedMs = !holds ? failsAtMs : needsWholeRun ? Infinity : atMs;
+    note(stage, decidedMs, says);
+    const counted = 'counter' in claim ? occurrences(claim.counter, run!, setup!) : [];
+    if (counted.length > mostNoted) continue;
+    for (const later of counted.filter((occurrence) => occurrence.atMs > decidedMs))
+      note(stage, later.atMs, run!.capitalize(`${later.says}, at ${run!.instant(later.atMs)}.`));
+  }
+}
+
+function note(stage: Stage, atMs: number, sentence: string): void {
+  const index = stepOfEvent(stage, atMs);
+  const next = stage.steps[index]!;
+  const beginsMs = Math.min(next.atMs, ...next.messages.map(({ sent }) => sent.atMs));
+  const step = beginsMs > atMs + 0.5 ? (stage.steps[index - 1] ?? next) : next;
+  step.expected = step.expected ? `${step.expected} ${sentence}` : sentence;
+}
+
+/** @returns the first step that shows what happens at a time; of several in one millisecond, the one that does harm. */
+export function stepOfEvent({ steps }: Stage, atMs: number): number {
+  // Some verdicts round their times.
+  const harm = steps.findIndex((step) => step.isHarm && Math.abs(step.atMs - atMs) <= 0.5);
+  const first = harm >= 0 ? harm : steps.findIndex((step) => step.atMs >= atMs - 0.5);
+  return first >= 0 ? first : steps.length - 1;
+}

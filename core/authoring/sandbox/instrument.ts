@@ -1,0 +1,188 @@
+/**
+ * Adds markers to a reader's code, which core/guest/markers.ts implements. It adds no line break, so every line keeps its number.
+ *
+ *   $$.line(3)                 a statement in line 3 begins
+ *   $$.resume(3, await …)      line 3 goes on
+ *   f(a, $$.call(3, 'f', b))   line 3 calls `f`, whichever lines its arguments have run
+ *   if ($$.condition(…))       the code makes a decision
+ *   $$.caught(error)           a `catch` is about to get this error
+ *   $$.thrown(error)           it leaves an async function or meets a `finally`, so it may get lost
+ *   $$.discard(f())            nobody keeps this value, so a rejection would be unhandled
+ *   $$.discarding(callback)    nobody keeps what this callback returns
+ */
+
+import {
+  parse,
+  type AnyNode,
+  type CallExpression,
+  type Function as FunctionNode,
+  type Node,
+  type Position,
+  type Program,
+} from 'acorn';
+import { full } from 'acorn-walk';
+import { designLimits } from '../../machines/program/design-protocol.ts';
+import { programLimits } from '../../machines/program/protocol.ts';
+import { formatCount } from '../../text/count.ts';
+import type { ProgramSource } from '../../trace/record.ts';
+import { designWraps } from './design-wraps.ts';
+import { ProgramError } from './program-error.ts';
+import { lineOf, type Wrap } from './wrap.ts';
+
+export type ProgramKind = 'exercise' | 'design';
+
+/** @throws {ProgramError} if the code is too long, doesn't parse, or uses what the sandbox lacks. */
+export function instrument(source: string, part: keyof ProgramSource, kind: ProgramKind = 'exercise'): string {
+  const { characters } = kind === 'design' ? designLimits : programLimits;
+  if (source.length > characters)
+    throw new ProgramError(`The code is too long: the limit is ${formatCount(characters)} characters.`, part);
+  const program = parseProgram(source, part, kind);
+  const extraWraps = kind === 'design' ? designWraps(program) : undefined;
+  const opening = new Map<number, string>();
+  const closing = new Map<number, string>();
+  // Children are visited first, so a later wrap goes around the earlier ones.
+  full(program, (node) => {
+    const refusal = refusalOf(node, kind);
+    if (refusal !== undefined) throw new ProgramError(refusal, part, lineOf(node));
+    for (const [{ start, end }, before, after] of [...wrapsOf(node, source, kind), ...(extraWraps?.(node) ?? [])]) {
+      opening.set(start, before + (opening.get(start) ?? ''));
+      closing.set(end, (closing.get(end) ?? '') + after);
+    }
+  });
+  const markersAt = (index: number) => (closing.get(index) ?? '') + (opening.get(index) ?? '');
+  return Array.from({ length: source.length + 1 }, (_, index) => markersAt(index) + source.charAt(index)).join('');
+}
+
+const noImports = (kind: ProgramKind): string => `There is nothing to import: the ${kind}’s calls are already defined.`;
+
+const noTypes = (kind: ProgramKind): string =>
+  `This looks like TypeScript. ${kind === 'design' ? 'Designs' : 'Exercises'} are plain JavaScript, so remove the types.`;
+const typeName = /(?:string|number|boolean|void|any|unknown|never|object|[A-Z][a-z]\w*|T)\b(?![.(])/.source;
+const typeArguments = new RegExp(String.raw`<${typeName}[\w\s,|<>[\]]*>\(`);
+
+/** Matches a line in which `§` marks where the parser gave up. */
+const typeSyntax = new RegExp(
+  [
+    String.raw`§\??\s*:\s*(?:${typeName}|\(.*=>|\{ *\w+\??: *${typeName})`,
+    /(?:const|let|var) \w+ ?§:|§ ?(?:as|satisfies|implements) |[\w)\]]§!/.source,
+    /§(?:interface|enum|private|public) \w|\b(?:type|declare|abstract|private|public|protected|readonly) §\w/.source,
+  ].join('|'),
+);
+
+export function parseProgram(source: string, part: keyof ProgramSource, kind: ProgramKind): Program {
+  try {
+    return parse(source, {
+      ecmaVersion: 2025,
+      strict: true,
+      locations: true,
+      preserveParens: true,
+      allowHashBang: false,
+      allowReturnOutsideFunction: true,
+      allowAwaitOutsideFunction: part === 'code',
+    });
+  } catch (error) {
+    const { message, loc } = error as SyntaxError & { loc?: Position };
+    const line = Math.min(loc?.line ?? 1, source.trimEnd().split('\n').length);
+    const text = source.split('\n')[line - 1] ?? '';
+    if (/^\s*(await\s+)?using\s/.test(text))
+      throw new ProgramError('“using” isn’t supported here. Use try and finally.', part, line);
+    if (/^\s*import\b/.test(text)) throw new ProgramError(noImports(kind), part, line);
+    if (/^\s*export\b/.test(text)) throw new ProgramError('Nothing needs exporting. Remove “export”.', part, line);
+    const marked = `${text.slice(0, loc?.column)}§${text.slice(loc?.column)}`;
+    if (typeSyntax.test(marked) || typeArguments.test(text)) throw new ProgramError(noTypes(kind), part, line);
+    if (part === 'code' && /\bawait\s+§[\w$]/.test(marked))
+      throw new ProgramError(
+        'SyntaxError: await needs an async function. Put async before the function or method.',
+        part,
+        line,
+      );
+    throw new ProgramError(`SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '').replace(/\p{Cc}/gu, ' ')}`, part, line);
+  }
+}
+
+function refusalOf(node: AnyNode, kind: ProgramKind): string | undefined {
+  if (node.type === 'Identifier' && node.name === '$$') return 'The name $$ is reserved. Choose another.';
+  return node.type === 'ImportExpression' ? noImports(kind) : undefined;
+}
+
+const asBlock = (node: Node): Wrap => [node, `{$$.line(${lineOf(node)});`, '}'];
+const asExpression = (node: Node): Wrap => [node, `($$.line(${lineOf(node)}),`, ')'];
+const discarded = (node: Node): Wrap => [node, ' $$.discard(', ')'];
+const discarding = (node?: Node): Wrap[] =>
+  node && node.type !== 'SpreadElement' ? [[node, '$$.discarding(', ')']] : [];
+
+function wrapsOf(node: AnyNode, source: string, kind: ProgramKind): Wrap[] {
+  switch (node.type) {
+    case 'Program':
+    case 'BlockStatement':
+    case 'StaticBlock':
+      return statementWraps(node.body);
+    case 'SwitchCase':
+      return statementWraps(node.consequent);
+    case 'IfStatement':
+      return [[node.test, '$$.condition((', '))'], ...branchWraps(node.consequent), ...branchWraps(node.alternate)];
+    // A loop's body counts as a line even when it is empty.
+    case 'WhileStatement':
+    case 'DoWhileStatement':
+    case 'ForStatement':
+      return [asBlock(node.body), ...(node.test ? [asExpression(node.test)] : [])];
+    case 'ForInStatement':
+    case 'ForOfStatement':
+      return [asBlock(node.body)];
+    case 'TryStatement':
+      return [[node.block, '{try', `catch(e){throw $$.${node.handler ? 'caught' : 'thrown'}(e)}}`]];
+    case 'ArrowFunctionExpression':
+    case 'FunctionDeclaration':
+    case 'FunctionExpression':
+      return [...(node.expression ? [asExpression(node.body)] : []), ...(node.async ? asyncWraps(node, source) : [])];
+    case 'AwaitExpression':
+      return [[node, `$$.resume(${lineOf(node)},`, ')']];
+    case 'ExpressionStatement':
+      return /^(Call|Chain|New|Logical|Conditional)Expression$/.test(node.expression.type)
+        ? [discarded(node.expression)]
+        : [];
+    // `new Promise<string>(…)` parses as two comparisons, and would fail with a puzzling message.
+    case 'BinaryExpression':
+      return node.operator === '<' && source.slice(node.left.end).search(typeArguments) === 0
+        ? [[node, `((()=>{throw new SyntaxError('${noTypes(kind)}')})(),`, ')']]
+        : [];
+    case 'UnaryExpression':
+      return node.operator === 'void' ? [discarded(node.argument)] : [];
+    case 'NewExpression':
+      return node.callee.type === 'Identifier' && node.callee.name === 'Promise' ? discarding(node.arguments[0]) : [];
+    case 'CallExpression':
+      return callWraps(node, source);
+    default:
+      return [];
+  }
+}
+
+function asyncWraps({ body }: FunctionNode, source: string): Wrap[] {
+  const handler = 'catch(e){throw $$.thrown(e)}}';
+  if (body.type !== 'BlockStatement') return [[body, '{try{return', `}${handler}`]];
+  // A function's body may declare a function's name twice, but a `try` block may not.
+  const names = body.body.flatMap((node) => (node.type === 'FunctionDeclaration' ? node.id.name : []));
+  const mayClash = new Set(names).size < names.length || (names.length > 0 && /\bvar\b/.test(source));
+  return mayClash ? [] : [[body, '{try', handler]];
+}
+
+function branchWraps(branch?: Node | null): Wrap[] {
+  return branch && branch.type !== 'BlockStatement' ? [asBlock(branch)] : [];
+}
+
+function statementWraps(statements: readonly Node[]): Wrap[] {
+  return statements
+    .filter(({ type }) => type !== 'FunctionDeclaration' && type !== 'EmptyStatement')
+    .map((statement) => [statement, `;$$.line(${lineOf(statement)});`, '']);
+}
+
+function callWraps({ callee, arguments: given, end }: CallExpression, source: string): Wrap[] {
+  const name = /[\w$]*(\.[\w$]+)?$/.exec(source.slice(callee.start, callee.end).slice(-60))![0] || 'this';
+  const marker = `$$.call(${callee.loc!.end.line},'${name}',`;
+  const last = given.at(-1);
+  if (!last) return [[{ start: end - 1, end: end - 1 }, `...${marker}[])`, '']];
+  return [
+    ...(name.endsWith('.forEach') ? discarding(given[0]) : []),
+    [last.type === 'SpreadElement' ? last.argument : last, marker, ')'],
+  ];
+}

@@ -1,0 +1,62 @@
+import { readSeed } from '../../../lessons/kit/choose.ts';
+import { coverageOf } from '../../authoring/language/judge/untested.ts';
+import { verdictOf } from '../../authoring/language/judge/verdict.ts';
+import type { Diagnostic } from '../../authoring/language/parse/diagnostic.ts';
+import { parseText } from '../../authoring/language/parse/parse-text.ts';
+import { resemblesDesign } from './design-spec.ts';
+import {
+  captionFrom,
+  type FenceSpec,
+  hasOnlyComments,
+  misspeltSetting,
+  SettingError,
+  withSetting,
+} from './figure-spec.ts';
+import { type Proof, prove, type ProveOptions } from './prove.ts';
+import type { ResolvedRun } from './resolved-run.ts';
+import { textRun } from './text-run.ts';
+
+/** Runs a figure that names no lesson. @throws {SettingError} */
+export function checkText(spec: FenceSpec, options: ProveOptions): Proof {
+  if (resemblesDesign(spec.text) && parseText(spec.text).diagnostics.length > 0)
+    throw new SettingError(
+      1,
+      'JavaScript doesn’t run here; put a design in a "js zootrope" fence, or draw it with "zootrope figure"',
+    );
+  const lines = spec.text.split('\n');
+  const isMachineAlone = spec.settings.machine && hasOnlyComments(spec.text);
+  const seed = withSetting(spec, 'seed', readSeed);
+  const proof = isMachineAlone
+    ? withoutRun(spec)
+    : prove(spec.text, { ...options, ...(seed !== undefined && { seed }) });
+  for (const { line } of proof.played.diagnostics) {
+    const message = misspeltSetting(lines[line - 1] ?? '');
+    if (message !== undefined) throw new SettingError(line, message);
+  }
+  for (const name of ['variant', 'knobs', 'do', 'beat', 'names'] as const) {
+    const setting = spec.settings[name];
+    if (setting) throw new SettingError(setting.line, `"${name}" needs a lesson, such as "lesson: two-holders"`);
+  }
+  return proof;
+}
+
+export function withoutRun({ text }: FenceSpec, diagnostics: readonly Diagnostic[] = []): Proof {
+  const played = { script: parseText(text).script, diagnostics };
+  return { played, expected: [], idle: [], ...coverageOf(played) };
+}
+
+/** @returns undefined for a machine alone. */
+export function provenRun({ played }: Proof): ResolvedRun | undefined {
+  const shown = played.figure && textRun(played);
+  return shown && { ...shown, title: played.script.title ?? shown.lead };
+}
+
+/** @returns the figure's title, what was expected, and the verdict. @param viewTitle is used for a machine alone. */
+export function textCaption(spec: FenceSpec, proof: Proof, viewTitle: string | undefined): string {
+  const { played, expected } = proof;
+  const title = played.script.title ?? (played.figure ? undefined : viewTitle);
+  // The verdict's “True.” answers these, so nothing may come between them.
+  const claims = expected.map(({ text }) => text.replace(/^expect:?\s+|\.$/gi, ''));
+  const expectation = claims.length > 0 ? `Expected: ${claims.join('; ')}.` : undefined;
+  return captionFrom(spec, title, expectation, verdictOf(played, proof)?.says);
+}

@@ -1,0 +1,31 @@
+import type { Model } from '../../../lessons/kit/model.ts';
+import type { Choices } from '../../../lessons/kit/run.ts';
+import type { Figure } from '../../pictures/frame/figure/figure.ts';
+import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
+import type { DrawingPainter } from '../../pictures/frame/stage/scene.ts';
+import type { Stage } from '../../pictures/frame/stage/stage.ts';
+import type { StoryScene } from '../../pictures/stage/cast.ts';
+import type { DrawingBuilder } from '../../pictures/stage/drawing-builder.ts';
+import type { Trace } from '../../trace/record.ts';
+import type { LessonPicture } from '../../pictures/views/stage.ts';
+
+export interface ResolvedRun {
+  title: string;
+  /** The title, if its author has written one or the run is real. */
+  heading?: string | undefined;
+  /** A lesson's question or outcome, or a text's verdict. */
+  lead: string;
+  trace: Trace;
+  figure: Figure;
+  /** These two are computed on the first call. */
+  stage: () => Stage;
+  sequence: () => Sequence;
+  /** Absent for a text. */
+  lesson?: { model: Model; choices: Choices };
+  /** Its lesson's, which may name a drawing. */
+  scene?: StoryScene | undefined;
+  /** Takes that drawing's two modules. @returns undefined if the run needs plain boxes. */
+  inLesson?: (builder: DrawingBuilder | undefined, painter: DrawingPainter | undefined) => LessonPicture | undefined;
+  /** The instant of a beat, if the run has a story. @throws {RangeError} */
+  beatMs?: (beat: number) => number;
+}

@@ -1,0 +1,78 @@
+/** A customer's phone, with the shop's page and the bank's notifications, and the parcels at her door. */
+import { type Box, textWidth, wrapLines } from '../../frame/figure/shape.ts';
+import { things } from '../../frame/stage/parts/thing.ts';
+import { faded, markOf } from '../../frame/stage/pen.ts';
+import { baseline, centreOf, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import { screenMsOf } from '../../frame/stage/screen-clock.ts';
+import { hasHappened, valueAt } from '../../frame/stage/track.ts';
+import { counted } from '../../../text/count.ts';
+import type { LedgerCustomer } from './data.ts';
+
+/** A phone's height over its width. */
+const phoneShape = 1.95;
+/** How long the phone ripples after a tap. */
+const tapMs = 300;
+
+export function drawCustomer(scene: Scene, customer: LedgerCustomer, room: Box): void {
+  const height = Math.min(room.height * (customer.parcels ? 0.6 : 1), room.width * phoneShape);
+  if (!customer.parcels) return drawPhone(scene, customer, inset(room, 1, (room.height - height) / 2));
+  drawPhone(scene, customer, inset({ ...room, height }, Math.max(1, (room.width - height / 1.6) / 2), 0));
+  drawParcels(scene, customer.parcels, { ...room, y: room.y + height + 4, height: room.height - height - 4 });
+}
+
+function drawPhone(scene: Scene, customer: LedgerCustomer, box: Box): void {
+  const { pen, now, plan } = scene;
+  const { text, short = text, tone } = valueAt(customer.screen, now)!;
+  const screen = things.phone.draw(pen, tone === 'harm' ? 'ground harm' : 'backdrop', box);
+  const size = plan.isTight ? 13 : 18;
+  const [x] = centreOf(screen);
+  const y = screen.y + screen.height - (plan.isTight ? 22 : screen.height * 0.24);
+  const fits = text.split(' ').every((word) => textWidth(word, size) <= screen.width);
+  const lines = wrapLines(fits ? text : short, screen.width, size);
+  const lettering = { look: `strong ${tone === 'done' ? 'ink' : tone}`, size, width: screen.width - 2 };
+  const top = y - ((lines.length - 1) * (size + 1)) / 2;
+  for (const [row, line] of lines.entries())
+    writeFitting(scene, [line], [x, baseline(top + row * (size + 1), size), 'middle'], lettering);
+  const clock = scene.stage.clock!;
+  for (const { atMs } of customer.taps) {
+    const part = (screenMsOf(clock, now.atMs) - screenMsOf(clock, atMs)) / tapMs;
+    if (tone === 'calls' && part > 0 && part < 1) pen.rect(`line calls ${faded(1 - part)}`, inset(box, -5 * part), 14);
+  }
+  drawNotifications(scene, customer, inset({ ...screen, height: y - size - 2 - screen.y }, 2, 2));
+}
+
+/** One for each charge, or their sum if they don't all fit. */
+function drawNotifications({ pen, now, plan }: Scene, { charges, price }: LedgerCustomer, room: Box): void {
+  const pitch = plan.isTight ? 20 : 27;
+  const made = charges.filter((charge) => hasHappened(charge, now));
+  const shown = charges.length * pitch <= room.height + 2 ? made : made.slice(-1);
+  for (const [row, { tone }] of shown.entries()) {
+    const banner = { ...room, y: room.y + row * pitch, height: pitch - 3 };
+    const amount = `−$${(price * made.length) / shown.length}`;
+    pen.rect(tone === 'harm' ? 'solid harm' : 'paper', banner, 5);
+    const look = `strong ${tone === 'harm' ? 'onpill' : 'ink'}`;
+    pen.text(look, centreOf(banner), room.width > 80 ? `Bank ${amount}` : amount, plan.isTight ? 13 : 14);
+  }
+}
+
+/** A pile, two to a layer. Each bears the mark of the server that sent it. */
+function drawParcels(scene: Scene, parcels: NonNullable<LedgerCustomer['parcels']>, room: Box): void {
+  const { pen, now, stage, plan } = scene;
+  const sent = parcels.filter((parcel) => hasHappened(parcel, now));
+  const [x] = centreOf(room);
+  const floor = room.y + room.height - (plan.isTight ? 17 : 24);
+  const height = Math.min(room.width * 0.44, (floor - room.y) / 2 - 1);
+  const width = Math.min(room.width / 2 - 1, height * 1.3);
+  for (const [index, { tone, by }] of sent.entries()) {
+    const isPaired = (index ^ 1) < sent.length;
+    const left = isPaired ? x + (index % 2 === 0 ? -width - 1 : 1) : x - width / 2;
+    const box = { x: left, y: floor - (Math.floor(index / 2) + 1) * (height + 1), width, height };
+    pen.layer();
+    const front = things.parcel.draw(pen, `ground ${tone}`, box);
+    if (height > 32) pen.mark(markOf(stage, by), centreOf(front), 9);
+  }
+  pen.line('line round done', [room.x, floor], [room.x + room.width, floor]);
+  const look = sent.at(-1)?.tone === 'harm' ? 'strong harm' : 'ink';
+  const label = sent.length === 0 ? 'no parcel' : counted(sent.length, 'parcels');
+  pen.text(look, [x, (floor + room.y + room.height) / 2 + 1], label, plan.isTight ? 13 : 16);
+}

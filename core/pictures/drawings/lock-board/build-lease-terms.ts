@@ -1,0 +1,76 @@
+/** Reads from a run how a lease's server and its holders count it. */
+import { faultIntervals } from '../../../analysis/facts/faults.ts';
+import { leasesOf } from '../../../analysis/facts/holdings.ts';
+import { transfersOf } from '../../../analysis/facts/messages.ts';
+import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
+import { stepsWith } from '../../../analysis/facts/steps.ts';
+import type { Stage, StageBox } from '../../frame/stage/stage.ts';
+import type { BuiltDrawing } from '../../stage/drawing-builder.ts';
+import type { Run } from '../../stage/run.ts';
+import { textOf } from '../../../trace/fields.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
+import type { Trace } from '../../../trace/record.ts';
+import { boardWritesOf, countdownIn } from './build-parts.ts';
+import type { LeaseMessage, LeaseTerm, LeaseTerms } from './data.ts';
+
+const messageKinds: Readonly<Record<string, LeaseMessage['kind']>> = {
+  acquire: 'request',
+  granted: 'grant',
+  renew: 'renewal',
+};
+
+/** @param server the address of the grantor. @returns undefined, unless two contend for the lease and write to a store. */
+export function buildLeaseTerms(stage: Stage, run: Run, server: string): BuiltDrawing<LeaseTerms> | undefined {
+  const { trace, actors } = run;
+  const [holder, successor, another] = stage.lock?.contenders ?? [];
+  const store = stage.boxes.find(({ tier }) => tier === 'below')?.id;
+  if (!holder || !successor || another || !store) return undefined;
+  const serverDial = countdownIn(stage, server);
+  const messages = messagesOf(trace, holder);
+  const granted = leasesOf(trace, server).map(({ participant, fromMs, toMs }): LeaseTerm => {
+    const dueMs = serverDial.endsMs.filter(([atMs]) => atMs >= fromMs && atMs < toMs);
+    return { who: participant, fromMs, toMs, countedFromMs: fromMs, dueMs };
+  });
+  const counted = beliefsOf(trace, 'lock').map(({ who, fromMs, toMs }): LeaseTerm => {
+    const dueMs = countdownIn(stage, who).endsMs.filter(([atMs]) => atMs >= fromMs && atMs < toMs);
+    const countsFromAnswer = textOf(actors[`${who}/lock`]?.input, 'countsFrom') === 'answer';
+    const asked = messages.findLast(({ kind, sentMs }) => who === holder && kind === 'request' && sentMs <= fromMs);
+    return { who, fromMs, toMs, countedFromMs: asked && !countsFromAnswer ? asked.sentMs : fromMs, dueMs };
+  });
+
+  /** Both dials stay with the first holder's lease, so that they can be compared to the end. */
+  function withComparedDial(box: StageBox): StageBox {
+    if (box.kind === 'card' && box.id === successor) return { ...box, parts: [] };
+    if (box.kind !== 'panel' || box.id !== server) return box;
+    const endsMs = granted.filter(({ who }) => who === holder).flatMap(({ dueMs }) => dueMs);
+    const name = run.nameOf(holder!);
+    const words = { label: `of ${name}’s lease`, short: `for ${name}`, dialLabel: `left for ${name}` };
+    return { ...box, parts: [{ is: 'countdown', ...words, termMs: serverDial.termMs, endsMs }] };
+  }
+
+  return {
+    stage: { ...stage, boxes: stage.boxes.map(withComparedDial), flights: [] },
+    data: {
+      is: 'terms',
+      server,
+      holder,
+      successor,
+      store,
+      termMs: serverDial.termMs!,
+      granted,
+      counted,
+      waitsFromMs: stepsWith(trace, 'acquire', `${successor}/caller`)[0]?.atMs ?? Infinity,
+      messages,
+      freezes: faultIntervals(trace, 'pause', holder),
+      writes: boardWritesOf(run, store),
+    },
+  };
+}
+
+function messagesOf(trace: Trace, holder: string): LeaseMessage[] {
+  return transfersOf(trace).transfers.flatMap(({ from, to, body, sent, ended }) => {
+    const kind = messageKinds[body.type];
+    if (!kind || ![from, to].map(participantOf).includes(holder)) return [];
+    return { kind, sentMs: sent.atMs, arrivedMs: ended?.kind === 'lost' ? undefined : ended?.atMs };
+  });
+}

@@ -1,0 +1,62 @@
+import { assert, expect, test } from 'vitest';
+import { runOf } from '../../../../lessons/kit/fixtures/means.ts';
+import { storyTexts } from '../../../../lessons/kit/fixtures/story-texts.ts';
+import type { Lesson } from '../../../../lessons/kit/lesson.ts';
+import { storyStage } from '../../../../lessons/kit/story-stage.ts';
+import leaderElection from '../../../../lessons/leader-election/lesson.ts';
+import lease from '../../../../lessons/lease/lesson.ts';
+import whichLock from '../../../../lessons/which-lock/lesson.ts';
+import { dataOf } from '../fixtures/data-of.ts';
+import type { LockBoard } from './data.ts';
+
+function boardOf(lesson: Lesson, variant: string): LockBoard {
+  return dataOf('lock-board', storyStage(lesson, runOf(lesson, variant), { speed: 2 }));
+}
+
+test.each([
+  ['as-written', true],
+  ['corrected', false],
+])('%s: a write does harm only if Ana’s count outlasts the server’s', (variant, isLate) => {
+  const board = boardOf(lease, variant);
+  assert(board.is === 'terms');
+  expect(board.counted[0]!.toMs > board.granted[0]!.toMs).toBe(isLate);
+  expect(board.writes.some(({ fate }) => fate === 'harmful')).toBe(isLate);
+});
+
+test.each([
+  [
+    'as-written',
+    ['grant takes 2 s', 'renewal lost', '10 s from the answer', 'stops 2 s late', 'erased', 'left for Ana'],
+  ],
+  ['corrected', ['grant takes 2 s', 'spent', '9.8 s from asking', 'stops 0.2 s early']],
+])('%s: the story’s picture keeps the delay, and what it does to Ana’s count', (id, labels) => {
+  const stage = storyStage(lease, runOf(lease, id), { speed: 2 });
+  expect(storyTexts(stage, 12_000)).toEqual(expect.arrayContaining(labels));
+});
+
+test.each([
+  ['redis', 'clock', 'expired'],
+  ['postgres', 'connection', 'released'],
+])('%s: a frozen holder’s lock depends on a %s, and ends as %s', (variant, watches, why) => {
+  expect(boardOf(whichLock, variant)).toMatchObject({
+    absences: [{ how: 'frozen' }],
+    rows: [{ watches, end: { why } }],
+  });
+});
+
+test.each([
+  ['unheard', false],
+  ['frozen', true],
+])('%s: the shop refuses the old leader’s order only after an announcement', (variant, isAnnounced) => {
+  const board = boardOf(leaderElection, variant);
+  assert(board.is === 'orders');
+  expect(board.orders.some(({ value }) => value === undefined)).toBe(isAnnounced);
+  expect(board.orders.find(({ fate }) => fate !== 'taken')).toMatchObject({
+    who: 'ana',
+    fate: isAnnounced ? 'refused' : 'harmful',
+  });
+});
+
+test('a stage that goes step by step has no board', () => {
+  expect(storyStage(lease, runOf(lease, 'as-written')).drawing).toBeUndefined();
+});

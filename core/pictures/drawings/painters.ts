@@ -1,0 +1,23 @@
+/** All painters, for Node. A page loads only the one that it needs, with `web/stage/load-painter.ts`. */
+import type { DrawingPainter } from '../frame/stage/scene.ts';
+import type { DrawingData, DrawingName } from './builders.ts';
+import cascade from './cascade/paint.ts';
+import doorway from './doorway/paint.ts';
+import ledger from './ledger/paint.ts';
+import lockBoard from './lock-board/paint.ts';
+import tickets from './tickets/paint.ts';
+
+const painters: { [Name in DrawingName]: DrawingPainter<DrawingData<Name>> } = {
+  cascade,
+  doorway,
+  ledger,
+  'lock-board': lockBoard,
+  tickets,
+};
+
+/** Takes a stage or a scene. @throws {RangeError} if its drawing has no row. */
+export function painterOf({ drawing }: { drawing?: { name: string } } = {}): DrawingPainter | undefined {
+  if (!drawing) return undefined;
+  if (Object.hasOwn(painters, drawing.name)) return painters[drawing.name as DrawingName];
+  throw new RangeError(`The drawing "${drawing.name}" needs a row in core/pictures/drawings/painters.ts`);
+}

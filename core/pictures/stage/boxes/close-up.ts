@@ -1,0 +1,55 @@
+/** What only a story about one client's session shows: that client's requests, and those who look it up. */
+
+import type { SessionRequest, StagePart, Status, ZooKeeperBox } from '../../frame/stage/stage.ts';
+import { instantOf } from '../../frame/stage/track.ts';
+import type { Feed } from '../../../trace/feed.ts';
+import { numberOf, operationOf, textOf } from '../../../trace/fields.ts';
+import type { Cast, Member } from '../cast.ts';
+import { derived, latest, openList, openTrack, put, trackOf } from '../fold.ts';
+import { conditionOf } from './condition.ts';
+import { harmsOf } from './harmed.ts';
+import { treeOf } from './tree.ts';
+
+export function closeUpIn(feed: Feed, { scene }: Cast): Pick<ZooKeeperBox, 'closeUp'> {
+  const client = scene?.closeUp;
+  if (client === undefined) return {};
+  const address = `${client}/session`;
+  const requests = openList<SessionRequest>(feed);
+  const byXid = new Map<number | undefined, SessionRequest>();
+  feed.records('send').forEach((record) => {
+    if (record.actor !== address || record.message.type !== 'request') return;
+    const request = { from: instantOf(record), op: operationOf(record.message) };
+    requests.push(request);
+    byXid.set(numberOf(record.message, 'xid'), request);
+  });
+  feed.steps(address).forEach((step) => {
+    const reply = step.event['message'];
+    const request = textOf(reply, 'type') === 'reply' && byXid.get(numberOf(reply, 'xid'));
+    if (request) Object.assign(request, { to: instantOf(step), error: textOf(reply, 'error') });
+  });
+  return { closeUp: { client, requests } };
+}
+
+/** What clients get when they look the service up. An entry that has outlived its process sends them nowhere. */
+export function lookupParts(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] {
+  const service = cast.scene?.closeUp;
+  if (service === undefined) return [];
+  const name = cast.nameOf(service);
+  const isFound = openTrack<boolean>(feed);
+  steps.forEach((step) => {
+    if (step.to === 'found' || step.to === 'missing') put(isFound, step, step.to === 'found');
+  });
+  // A lookup would fail from the deletion on, although its watch takes a moment to say so.
+  treeOf(feed, cast).forEach((event) => {
+    if (event.change === 'deleted' && event.path === textOf(input, 'path')) put(isFound, event, false);
+  });
+  const condition = conditionOf(feed, [service]);
+  const isHarmed = trackOf(feed, harmsOf(feed, cast), () => true);
+  const result = derived(feed, [isFound, condition, isHarmed], (): Status | undefined => {
+    if (latest(isFound) === undefined) return undefined;
+    if (!latest(isFound)) return { text: `can’t find ${name}`, tone: latest(isHarmed) ? 'harm' : 'waits' };
+    if (latest(condition) === 'dead') return { text: `find a dead ${name}`, tone: 'waits', isFalse: true };
+    return { text: `find ${name}`, tone: 'holds' };
+  });
+  return [{ is: 'lookups', result }];
+}
