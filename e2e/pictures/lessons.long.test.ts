@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { svgFile } from '../../core/pictures/frame/figure/in-page.ts';
 import { drawEnding } from '../../core/node/views/ending.ts';
-import { memoize } from '../../core/analysis/search/memoize.ts';
+import { memoize } from '../../core/collections/memoize.ts';
 import { lessons } from '../../lessons/index.ts';
 import { readRecording } from '../../lessons/kit/fixtures/ending-recordings.ts';
 import { meansFor } from '../../lessons/kit/fixtures/means.ts';

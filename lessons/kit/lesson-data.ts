@@ -1,5 +1,5 @@
 import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
-import { memoize } from '../../core/analysis/search/memoize.ts';
+import { memoize } from '../../core/collections/memoize.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
 import { faultTargets, withFullSize, type Model, type Variant } from './model.ts';

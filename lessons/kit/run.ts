@@ -1,5 +1,5 @@
 import { oncePerTrace } from '../../core/analysis/facts/steps.ts';
-import { wordsOf } from '../../core/simulator/cast/words.ts';
+import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
 import type { Finding } from '../../core/analysis/check/verdict.ts';
 import { figureOf, type FigureSpec } from '../../core/pictures/frame/figure/figure-of.ts';
 import type { Figure } from '../../core/pictures/frame/figure/figure.ts';

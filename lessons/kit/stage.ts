@@ -1,5 +1,5 @@
 import { memoizeByKey } from '../../core/collections/memoize-by-key.ts';
-import { wordsOf } from '../../core/simulator/cast/words.ts';
+import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
 import { viewOf } from '../../core/pictures/frame/figure/run.ts';
 import type { Sequence } from '../../core/pictures/frame/sequence/sequence.ts';
 import type { Stage } from '../../core/pictures/frame/stage/stage.ts';

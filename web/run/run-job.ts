@@ -20,7 +20,7 @@ import {
 } from '../../lessons/kit/run.ts';
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
-import { wordsOf } from '../../core/simulator/cast/words.ts';
+import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 

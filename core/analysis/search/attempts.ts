@@ -2,7 +2,7 @@ import type { Finding } from '../check/verdict.ts';
 import type { Decision } from '../../simulator/scenario/decision.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { decisionsOf, type Candidate } from './candidates.ts';
-import { memoize } from './memoize.ts';
+import { memoize } from '../../collections/memoize.ts';
 
 /** A run's verdict and its records. */
 export interface RunEnding extends Pick<Finding, 'verdict' | 'why'> {

@@ -2,7 +2,7 @@ import { roundToMicros, type Fault } from '../../simulator/scenario/faults.ts';
 import type { Scenario } from '../../simulator/scenario/scenario.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { TraceRecord } from '../../trace/record.ts';
-import { memoize } from './memoize.ts';
+import { memoize } from '../../collections/memoize.ts';
 import { instantsOf } from './moments.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Simulates a script until everything that it names has happened, injecting each fault when it is due. */
-import { wordsOf } from '../../simulator/cast/words.ts';
+import { wordsOf } from '../../pictures/lanes/words-of.ts';
 import { faultIntervals } from '../../analysis/facts/faults.ts';
 import { grantsOf } from '../../analysis/facts/holdings.ts';
 import { callOutcomes } from '../../analysis/facts/overload.ts';

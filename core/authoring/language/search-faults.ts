@@ -2,7 +2,7 @@
 import { roundToMicros } from '../../simulator/scenario/faults.ts';
 import { type RunEnding, excludingHarms, isKnownHarm } from '../../analysis/search/attempts.ts';
 import { bySize, type Candidate } from '../../analysis/search/candidates.ts';
-import { memoize } from '../../analysis/search/memoize.ts';
+import { memoize } from '../../collections/memoize.ts';
 import type { SearchLimits } from '../../analysis/search/moments.ts';
 import { search, type SearchReport } from '../../analysis/search/search.ts';
 import type { Counterexample } from '../../analysis/search/singles.ts';

@@ -12,7 +12,7 @@ import {
   SettingError,
   withSetting,
 } from './figure-spec.ts';
-import { type Proof, prove, type ProveOptions } from './prove.ts';
+import { type Proof, prove, type ProveOptions } from '../../authoring/language/prove.ts';
 import type { ResolvedRun } from './resolved-run.ts';
 import { textRun } from './text-run.ts';
 

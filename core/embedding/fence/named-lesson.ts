@@ -11,7 +11,7 @@ import { type Catalog, findModel } from './catalog.ts';
 import { type FenceSpec, harmExpectation, misspeltSetting, SettingError, withSetting } from './figure-spec.ts';
 import { lessonRun } from './lesson-run.ts';
 import { primerNamed, withShownPresses } from './primer-runs.ts';
-import type { Proof } from './prove.ts';
+import type { Proof } from '../../authoring/language/prove.ts';
 import type { ResolvedRun } from './resolved-run.ts';
 
 /** The run of the lesson that a figure names. */

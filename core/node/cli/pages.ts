@@ -20,7 +20,7 @@ import { scanFences, type Fence, type FenceWarning } from '../docs/fences.ts';
 import { machineReader } from '../docs/fence-machine.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
-import { prove } from '../../embedding/fence/prove.ts';
+import { prove } from '../../authoring/language/prove.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, untestedLines } from '../docs/report.ts';
 import { isDesign, largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
 import { designVerdictLine, verdictLine, type VerdictLine } from '../docs/verdict-line.ts';

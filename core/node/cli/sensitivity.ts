@@ -5,7 +5,7 @@ import type { LineWarning } from '../../authoring/language/parse/script.ts';
 import { tickOf } from '../../authoring/language/parse/settings.ts';
 import { simulate } from '../../simulator/sim/simulate.ts';
 import { counted } from '../../text/count.ts';
-import { otherSeeds } from '../../embedding/fence/prove.ts';
+import { otherSeeds } from '../../authoring/language/prove.ts';
 import { collectGarbage } from './collect-garbage.ts';
 
 /** Including the first run. */

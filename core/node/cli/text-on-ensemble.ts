@@ -4,7 +4,7 @@ import { compareTextRuns } from '../../authoring/language/compare-runs.ts';
 import { canInject, classifyTarget, describeRefusal } from '../../simulator/scenario/faults.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import type { TextLocation } from '../docs/report.ts';
-import { proofOf, type Proof } from '../../embedding/fence/prove.ts';
+import { proofOf, type Proof } from '../../authoring/language/prove.ts';
 import { sessionTimeoutOf } from '../../authoring/language/parse/settings.ts';
 import { judgeRealRun } from '../../authoring/language/real-run.ts';
 import type { TextRun } from '../../authoring/language/index.ts';

@@ -23,7 +23,7 @@ import type { LineWarning } from '../../authoring/language/parse/script.ts';
 import { checkFigure } from './check-figure.ts';
 import type { PageElement } from './elements.ts';
 import { readElement } from '../../embedding/fence/read-spec.ts';
-import { type Proof, prove, type ProveOptions } from '../../embedding/fence/prove.ts';
+import { type Proof, prove, type ProveOptions } from '../../authoring/language/prove.ts';
 import { unknownAttributes } from './unknown-attributes.ts';
 
 export interface CheckedElement {

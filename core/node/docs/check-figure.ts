@@ -4,7 +4,7 @@ import { captionFrom, type FenceSpec, SettingError } from '../../embedding/fence
 import { figureView, ownMachineOf } from '../../embedding/fence/figure-view.ts';
 import type { MachineFile } from '../../embedding/fence/machine-file.ts';
 import { type NamedLesson, playLesson, withPrimerSettings } from '../../embedding/fence/named-lesson.ts';
-import type { Proof, ProveOptions } from '../../embedding/fence/prove.ts';
+import type { Proof, ProveOptions } from '../../authoring/language/prove.ts';
 import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
 import type { PlacedDiagram } from '../../pictures/frame/chart/diagram.ts';
 import type { Theme } from '../../pictures/frame/figure/paint.ts';

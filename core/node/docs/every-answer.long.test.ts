@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { fencesIn } from './fences.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
-import { prove } from '../../embedding/fence/prove.ts';
+import { prove } from '../../authoring/language/prove.ts';
 
 const docs = new URL('../../../docs/', import.meta.url);
 const inDocs = readdirSync(docs)

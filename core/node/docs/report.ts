@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../authoring/language/parse/diagnostic.ts';
 import type { LineWarning } from '../../authoring/language/parse/script.ts';
 import { inColour, writeErr } from '../wire/terminal.ts';
-import type { Proof } from '../../embedding/fence/prove.ts';
+import type { Proof } from '../../authoring/language/prove.ts';
 
 /** Where a text comes from. */
 export interface TextLocation {

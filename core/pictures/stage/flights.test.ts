@@ -3,7 +3,7 @@ import breakers from '../../../lessons/how-breakers-work/primer.ts';
 import { fixed, retrying } from '../../../lessons/how-retries-work/cast.ts';
 import { playBeat } from '../../../lessons/kit/fixtures/play-beat.ts';
 import { callTurns, healths } from '../../simulator/cast/visible-calls.ts';
-import { wordsOf } from '../../simulator/cast/words.ts';
+import { wordsOf } from '../lanes/words-of.ts';
 import { pictureOf } from '../frame/stage/picture.ts';
 import { planStage } from '../frame/stage/plan.ts';
 import type { Stage } from '../frame/stage/stage.ts';

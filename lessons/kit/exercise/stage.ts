@@ -1,7 +1,7 @@
 /** The stage of an exercise's run. */
 
 import { withSpawned } from '../../../core/simulator/cast/programs.ts';
-import { wordsOf } from '../../../core/simulator/cast/words.ts';
+import { wordsOf } from '../../../core/pictures/lanes/words-of.ts';
 import { builderOf } from '../../../core/pictures/drawings/builders.ts';
 import { claimsOf } from '../../../core/analysis/facts/claims.ts';
 import { actsOf } from '../../../core/analysis/facts/programs.ts';

@@ -1,7 +1,7 @@
 /** The timeline of an exercise's run. It runs no code. */
 
 import { withSpawned } from '../../../core/simulator/cast/programs.ts';
-import { wordsOf } from '../../../core/simulator/cast/words.ts';
+import { wordsOf } from '../../../core/pictures/lanes/words-of.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
 import { figureOf } from '../../../core/pictures/frame/figure/figure-of.ts';
 import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';

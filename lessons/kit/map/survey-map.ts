@@ -1,5 +1,5 @@
 import { shapeOf } from '../../../core/analysis/search/attempts.ts';
-import { memoize } from '../../../core/analysis/search/memoize.ts';
+import { memoize } from '../../../core/collections/memoize.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';
 import type { Sides, MapPoint } from './danger-map.ts';
 import { emptyLattice, type CellResult, type Lattice, refine } from './lattice.ts';

@@ -8,7 +8,7 @@ import { simulate } from '../../../core/simulator/sim/simulate.ts';
 import { parse, run } from '../../../core/authoring/language/index.ts';
 import type { Setup } from '../../../core/authoring/language/build/setup.ts';
 import type { Script, Expectation } from '../../../core/authoring/language/parse/script.ts';
-import { wordsOf } from '../../../core/simulator/cast/words.ts';
+import { wordsOf } from '../../../core/pictures/lanes/words-of.ts';
 import { onMap, type Sides, type MapPoint } from './danger-map.ts';
 import type { RunAt } from './survey-map.ts';
 import type { ScriptEvent, Counter } from '../../../core/authoring/language/parse/events.ts';

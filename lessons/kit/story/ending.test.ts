@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoize } from '../../../core/analysis/search/memoize.ts';
+import { memoize } from '../../../core/collections/memoize.ts';
 import lesson from '../../two-holders/lesson.ts';
 import { meansFor } from '../fixtures/means.ts';
 import { storyOf } from './story-of.ts';

@@ -1,6 +1,6 @@
 /** The run that a reader has picked, and how a story's moments, conditions and numbers are read from it. */
 import type { Decision } from '../../../../core/simulator/scenario/decision.ts';
-import { memoize } from '../../../../core/analysis/search/memoize.ts';
+import { memoize } from '../../../../core/collections/memoize.ts';
 import { withUnbrokenTimes } from '../../../../core/text/count.ts';
 import type { Knobs, Trace } from '../../../../core/trace/record.ts';
 import { timeIn } from '../../../../core/trace/time-in.ts';

@@ -1,4 +1,4 @@
-import { wordsOf } from '../../../../core/simulator/cast/words.ts';
+import { wordsOf } from '../../../../core/pictures/lanes/words-of.ts';
 import type { Harm } from '../../../../core/analysis/check/harm.ts';
 import type { Stage } from '../../../../core/pictures/frame/stage/stage.ts';
 import { instantAt, valueAt } from '../../../../core/pictures/frame/stage/track.ts';

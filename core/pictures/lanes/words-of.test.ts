@@ -1,7 +1,7 @@
 import { StateMachine, type AnyStateMachine, type AnyStateNode } from 'xstate';
 import { expect, test } from 'vitest';
-import { marks } from '../../pictures/frame/reading/words.ts';
-import { wordsOf } from './words.ts';
+import { marks } from '../frame/reading/words.ts';
+import { wordsOf } from './words-of.ts';
 
 const files = import.meta.glob<Record<string, unknown>>(
   ['../../machines/**/*.ts', '!../../machines/**/*.test.ts', '!../../machines/fixtures/**'],

@@ -1,5 +1,5 @@
-import { parse, run, type Simulate, type TextRun } from '../../authoring/language/index.ts';
-import { type Coverage, coverageOf } from '../../authoring/language/judge/untested.ts';
+import { parse, run, type Simulate, type TextRun } from './index.ts';
+import { type Coverage, coverageOf } from './judge/untested.ts';
 
 /** The result of an `expect` line, or of a fault that never triggers. */
 interface LineResult {

@@ -1,5 +1,5 @@
 import { memoizeByKey } from '../../collections/memoize-by-key.ts';
-import type { StateMark, StateWords, Words } from '../../pictures/frame/reading/words.ts';
+import type { StateMark, StateWords, Words } from '../frame/reading/words.ts';
 import type { Actors } from '../../kernel/actor.ts';
 
 /** How a machine describes a state: its mark as the first tag, and a phrase for what it does there, as if about a person. */
