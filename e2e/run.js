@@ -1,5 +1,5 @@
 /**
- * Runs one of the scripts beside it, which are TypeScript:
+ * Runs one of the scripts under e2e, which are TypeScript:
  *
  *   node e2e/run.js SCRIPT [ARGUMENT]…
  *

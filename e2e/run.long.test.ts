@@ -31,16 +31,16 @@ test('a script’s children don’t inherit Vite’s NODE_ENV', () => {
 
 test.each([
   [
-    'bench/run.ts',
+    'scripts/bench/run.ts',
     '--json',
     'nothing',
     2,
     'there is no bench "nothing"; there are kernel, locks, trace, scrub, write, live, frame, take, press, drag, calls, embeds, designs, fixtures, overlaps\n',
   ],
-  ['lighthouse/run.ts', '--json', 'nothing', 2, /^there is no page "nothing"; there are home, .*\n$/],
+  ['scripts/lighthouse/run.ts', '--json', 'nothing', 2, /^there is no page "nothing"; there are home, .*\n$/],
   ['nemesis/run.ts', '--minutes', 'ten', 2, '--minutes takes a number up to 1440, not "ten"\n'],
   ['nemesis/run.ts', '--seed', 'x7', 2, '--seed takes a whole number, not "x7"\n'],
-  ['bench/run.ts', '--jsn', 'kernel', 1, /^Unknown option '--jsn'.*\n$/],
+  ['scripts/bench/run.ts', '--jsn', 'kernel', 1, /^Unknown option '--jsn'.*\n$/],
 ])('%s %s %s: options are the script’s own, and bad ones get one line', (script, option, word, exit, line) => {
   const { status, stdout, stderr } = run(script, option, word);
   expect({ status, stdout }).toEqual({ status: exit, stdout: '' });

@@ -71,7 +71,8 @@ declare module 'zootrope:view-files' {
     text: Lazy<typeof import('./embed/text-view.ts')>;
   };
   export const charts: ById<{
-    default: import('../core/pictures/frame/chart/chart.ts').ChartGraph & import('../core/pictures/views/machine.ts').MachineInput;
+    default: import('../core/pictures/frame/chart/chart.ts').ChartGraph &
+      import('../core/pictures/views/machine.ts').MachineInput;
   }>;
   export const timelines: ById<import('./embed/prebuilt-timeline.ts').TimelineFile>;
   export const endings: import('./embed/ending-view.ts').EndingFiles;

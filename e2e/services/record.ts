@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type measured from '../../lessons/extras/services/measured.json';
 import { trialIds, type TrialId } from '../../lessons/extras/services/trials.ts';
-import { writeFormatted } from '../write-formatted.ts';
+import { writeFormatted } from '../scripts/write-formatted.ts';
 import type { RealRun } from './real-trials.ts';
 
 const file = join(import.meta.dirname, '../../lessons/extras/services/measured.json');

@@ -4,7 +4,12 @@ import type { BandOf, LaneOf } from '../../core/pictures/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
-import { assembleScenario, startCues, type Cue, type EnsembleSettings } from '../../core/simulator/scenario/scenario.ts';
+import {
+  assembleScenario,
+  startCues,
+  type Cue,
+  type EnsembleSettings,
+} from '../../core/simulator/scenario/scenario.ts';
 import type { StoryScene } from '../../core/pictures/stage/cast.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incidents/wording.ts';

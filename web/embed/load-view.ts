@@ -1,6 +1,12 @@
 import { charts, views } from 'zootrope:view-files';
 import { type FenceSpec, SettingError } from '../../core/embedding/fence/figure-spec.ts';
-import { asSettingError, figureView, lineOfView, ownMachineOf, requestIn } from '../../core/embedding/fence/figure-view.ts';
+import {
+  asSettingError,
+  figureView,
+  lineOfView,
+  ownMachineOf,
+  requestIn,
+} from '../../core/embedding/fence/figure-view.ts';
 import { askedTime } from '../../core/embedding/fence/read-at.ts';
 import { readElement } from '../../core/embedding/fence/read-spec.ts';
 import type { ResolvedRun } from '../../core/embedding/fence/resolved-run.ts';

@@ -1,6 +1,12 @@
 /** The faults that the search tries, and their sizes and durations. */
 import type { Decision } from '../../simulator/scenario/decision.ts';
-import { faultKinds, messageFaultKinds, roundToMicros, type Fault, type SearchLabels } from '../../simulator/scenario/faults.ts';
+import {
+  faultKinds,
+  messageFaultKinds,
+  roundToMicros,
+  type Fault,
+  type SearchLabels,
+} from '../../simulator/scenario/faults.ts';
 
 /** The kinds of the catalogue that are tried. Of two faults that last equally long, the earlier kind is more common. */
 export const searchKinds = ['drop', 'delay', 'partition', 'pause', 'kill'] as const;

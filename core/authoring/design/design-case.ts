@@ -1,5 +1,10 @@
 import type { Actors } from '../../kernel/actor.ts';
-import { preludeMs, type DesignClaim, type DesignPlan, type Disturbance } from '../../machines/program/design-protocol.ts';
+import {
+  preludeMs,
+  type DesignClaim,
+  type DesignPlan,
+  type Disturbance,
+} from '../../machines/program/design-protocol.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { SourceNames } from '../sandbox/source-names.ts';
 import type { TraceRecord } from '../../trace/record.ts';

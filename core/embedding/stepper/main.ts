@@ -3,7 +3,7 @@
  * watches the document for the figures that a router or a dev server brings later.
  */
 import type { Element as Drawing } from '../../pictures/frame/figure/svg.ts';
-import type { PackedSteps } from '../../node/docs/steps.ts';
+import type { PackedSteps } from './packed-steps.ts';
 import { make } from './make.ts';
 import { addStepper, nodeOf, stepperStyles } from './stepper.ts';
 

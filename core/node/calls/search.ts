@@ -1,7 +1,12 @@
 import type { PlayedText } from '../../authoring/language/offer-faults.ts';
 import { fetchTimeoutIn, verdictOfCalls, whySpoiled } from '../../authoring/language/own-code/calls-verdict.ts';
 import { CallsTextError } from '../../authoring/language/own-code/parse-calls.ts';
-import { dropReply, lostReplies, searchFaults, type CallsSearch } from '../../authoring/language/own-code/search-calls.ts';
+import {
+  dropReply,
+  lostReplies,
+  searchFaults,
+  type CallsSearch,
+} from '../../authoring/language/own-code/search-calls.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';

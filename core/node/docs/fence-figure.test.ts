@@ -1,7 +1,7 @@
 import { inflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { fenceMarkup, type FenceOptions } from './fence-figure.ts';
-import type { PackedSteps } from './steps.ts';
+import type { PackedSteps } from '../../embedding/stepper/packed-steps.ts';
 
 const drawn = (text: string, options?: FenceOptions) =>
   fenceMarkup(text, { file: 'page.md', firstLine: 11 }, { seeds: 1, strict: true, ...options });

@@ -1,15 +1,8 @@
 import { deflateSync } from 'node:zlib';
+import type { PackedSteps } from '../../embedding/stepper/packed-steps.ts';
 import { element, type Element } from '../../pictures/frame/figure/svg.ts';
 import type { StaticView } from '../views/index.ts';
 import { stepperScript } from './stepper-script.ts';
-
-/** A page may mix figures and scripts of several releases, so this format must not change. Numbers are indexes of `nodes`. */
-export interface PackedSteps {
-  nodes: (string | [tagName: string, properties: Element['properties'], children: number[]])[];
-  /** The initial step has no drawings, since they are in the page. */
-  steps: { text: string; position: string; drawings: number[] }[];
-  initial: number;
-}
 
 /** In this form the script needs no file and no base path, and no dialect of Markdown can misread it. */
 export const stepperUrl = `data:text/javascript;base64,${btoa(stepperScript)}`;

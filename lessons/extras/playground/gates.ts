@@ -9,7 +9,13 @@ import { limiterPolicyMachine } from '../../../core/machines/limit/limiter-polic
 import type { Quota } from '../../../core/machines/limit/limiter-quota.ts';
 import { readLock, writeLock } from '../../../core/machines/lock/read-write-lock.ts';
 import { type Scenario, startCue } from '../../../core/simulator/scenario/scenario.ts';
-import { limiter, lockedCaller, model, plainCaller, type LockSettings } from '../../../core/simulator/cast/zookeeper.ts';
+import {
+  limiter,
+  lockedCaller,
+  model,
+  plainCaller,
+  type LockSettings,
+} from '../../../core/simulator/cast/zookeeper.ts';
 import { networkKnobs, setOf, staged } from './set.ts';
 import { queueLockPath, semaphoreMachine } from '../../../core/machines/lock/semaphore.ts';
 import { throttled } from '../../timing-not-load/checks.ts';

@@ -3,7 +3,13 @@
 import type { Decision } from '../../../core/simulator/scenario/decision.ts';
 import { partiesOf } from '../../../core/simulator/scenario/faults.ts';
 import type { RunPlan } from '../../../core/analysis/search/opponent.ts';
-import { cueStrike, durationOf, namedMessages, strikeWith, withDuration } from '../../../core/analysis/search/strikes.ts';
+import {
+  cueStrike,
+  durationOf,
+  namedMessages,
+  strikeWith,
+  withDuration,
+} from '../../../core/analysis/search/strikes.ts';
 import { capitalize } from '../../../core/text/sentence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';

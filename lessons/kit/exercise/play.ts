@@ -5,7 +5,12 @@ import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { programMistakes, type PauseOrKill, type ProgramSettings } from '../../../core/machines/program/protocol.ts';
 import type { Sandbox } from '../../../core/authoring/sandbox/sandbox.ts';
-import { applyDecisions, formatDecision, parseDecision, type Decision } from '../../../core/simulator/scenario/decision.ts';
+import {
+  applyDecisions,
+  formatDecision,
+  parseDecision,
+  type Decision,
+} from '../../../core/simulator/scenario/decision.ts';
 import { assembleScenario, startCue, type Scenario } from '../../../core/simulator/scenario/scenario.ts';
 import { defaultSeed, type GoalFailure, type JudgedRun, type RunPlan } from '../../../core/analysis/search/opponent.ts';
 import { durationOf } from '../../../core/analysis/search/strikes.ts';

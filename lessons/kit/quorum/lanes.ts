@@ -2,7 +2,14 @@ import type { Check } from '../../../core/analysis/check/verdict.ts';
 import { stepsOf, effectsIn } from '../../../core/analysis/facts/steps.ts';
 import type { Arrow, Span } from '../../../core/pictures/frame/figure/figure.ts';
 import type { LaneOf } from '../../../core/pictures/frame/figure/run.ts';
-import { blank, during, ground, inTurn, type Look, type LookChange } from '../../../core/pictures/frame/figure/spans.ts';
+import {
+  blank,
+  during,
+  ground,
+  inTurn,
+  type Look,
+  type LookChange,
+} from '../../../core/pictures/frame/figure/spans.ts';
 import { arrowsOf, type Message } from '../../../core/pictures/lanes/messages.ts';
 import { fieldOf, textOf } from '../../../core/trace/fields.ts';
 import { servers } from './checks.ts';

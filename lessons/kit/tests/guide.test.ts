@@ -1,4 +1,4 @@
-/** Keeps docs/writing-a-lesson.md true. `e2e/new-lesson.long.test.ts` follows its steps. */
+/** Keeps docs/writing-a-lesson.md true. `e2e/scripts/new-lesson.long.test.ts` follows its steps. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { commonEvents } from '../story/events.ts';

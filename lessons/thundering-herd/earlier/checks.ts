@@ -1,5 +1,12 @@
 import { counted } from '../../../core/text/count.ts';
-import { isComplete, oncePerTrace, stepsOf, stepsWith, type Step, effectsIn } from '../../../core/analysis/facts/steps.ts';
+import {
+  isComplete,
+  oncePerTrace,
+  stepsOf,
+  stepsWith,
+  type Step,
+  effectsIn,
+} from '../../../core/analysis/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../../core/analysis/check/verdict.ts';
 import type { Cells } from '../../../core/pictures/frame/figure/figure.ts';
 import type { LaneOf } from '../../../core/pictures/frame/figure/run.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { copyCheckout } from '../../../e2e/copy-checkout.ts';
+import { copyCheckout } from '../../../e2e/suite/copy-checkout.ts';
 import type { Placeholders } from '../target.ts';
 import { createGenerator } from './generator.ts';
 

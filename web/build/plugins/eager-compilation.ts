@@ -1,8 +1,17 @@
 import type { Plugin } from 'vite';
+import { moduleList } from './module-list.ts';
 
 /** What the home page and a story run as they start. */
-const startUp =
-  /\/web\/(pages\/(story\/main|home\/hero(-play)?)|player\/(open-beat|stage-drawings|Strip|BeatChart|code\/RunCode))\.(ts|svelte)$/;
+const runsAtStart = moduleList([
+  'web/pages/story/main.ts',
+  'web/pages/home/hero.ts',
+  'web/pages/home/hero-play.ts',
+  'web/player/open-beat.ts',
+  'web/player/stage-drawings.ts',
+  'web/player/Strip.svelte',
+  'web/player/BeatChart.svelte',
+  'web/player/code/RunCode.svelte',
+]);
 
 /**
  * A browser compiles each function at its first call, on the main thread, which is half of what starting a simulation costs.
@@ -18,7 +27,7 @@ export function eagerCompilation(): Plugin {
       order: 'post',
       handler(_, bundle) {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
-        const needed = new Set(chunks.filter(({ moduleIds }) => moduleIds.some((id) => startUp.test(id))));
+        const needed = new Set(chunks.filter(({ moduleIds }) => moduleIds.some(runsAtStart)));
         for (const chunk of needed) {
           chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`;
           for (const other of chunks) if (chunk.imports.includes(other.fileName)) needed.add(other);

@@ -1,14 +1,36 @@
 import type { Rolldown } from 'vite';
+import { moduleList } from './module-list.ts';
 
 /** By chunk, the modules that it starts from. What two chunks need goes into the first. */
-const roots: Readonly<Record<string, RegExp>> = {
-  simulator: /\/core\/(play\/replay|facts\/(calls|steps|intervals)|check\/harm)\.ts$/,
-  calls:
-    /\/core\/(machines\/(stack\/stack|workload\/(flaky-service|worker-queue)|limit\/bulkhead)|cast\/(visible-calls|call-layers))\.ts$/,
-  stage:
-    /\/core\/frame\/stage\/(picture|describe|processes)\.ts$|\/web\/(stage\/painter\.ts|player\/RunStage\.svelte)$/,
-  chart: /\/core\/frame\/chart\/live\.ts$/,
-  'open-run': /\/source\/open\/(beat-play|bare-beat|call-controls|primer)\.ts$|\/web\/player\/open-run\.ts$/,
+const roots: Readonly<Record<string, (id: string) => boolean>> = {
+  simulator: moduleList([
+    'core/simulator/play/replay.ts',
+    'core/analysis/facts/calls.ts',
+    'core/analysis/facts/steps.ts',
+    'core/analysis/facts/intervals.ts',
+    'core/analysis/check/harm.ts',
+  ]),
+  calls: moduleList([
+    'core/machines/stack/stack.ts',
+    'core/machines/workload/flaky-service.ts',
+    'core/machines/limit/bulkhead.ts',
+    'core/simulator/cast/visible-calls.ts',
+  ]),
+  stage: moduleList([
+    'core/pictures/frame/stage/picture.ts',
+    'core/pictures/frame/stage/describe.ts',
+    'core/pictures/frame/stage/processes.ts',
+    'web/stage/painter.ts',
+    'web/player/RunStage.svelte',
+  ]),
+  chart: moduleList(['core/pictures/frame/chart/live.ts']),
+  'open-run': moduleList([
+    'lessons/kit/source/open/beat-play.ts',
+    'lessons/kit/source/open/bare-beat.ts',
+    'lessons/kit/source/open/call-controls.ts',
+    'lessons/kit/source/open/primer.ts',
+    'web/player/open-run.ts',
+  ]),
 };
 
 /**
@@ -18,7 +40,7 @@ const roots: Readonly<Record<string, RegExp>> = {
 export function stageChunkOf(id: string, graph: Rolldown.ChunkingContext): string | undefined {
   const users = usersOf(id, graph);
   const pages = users.filter((user) => graph.getModuleInfo(user)?.isEntry);
-  const chunks = Object.keys(roots).filter((chunk) => users.some((user) => roots[chunk]!.test(user)));
+  const chunks = Object.keys(roots).filter((chunk) => users.some(roots[chunk]!));
   if (pages.length === 0) return chunks[0];
   // The game starts with a stage, so it needs that chunk anyway.
   return chunks.includes('stage') && pages.every((page) => page.endsWith('/gateway.html')) ? 'stage' : undefined;

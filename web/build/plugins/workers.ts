@@ -2,9 +2,24 @@ import { posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { figureEnvironments } from './figures.ts';
+import { moduleList } from './module-list.ts';
 
 const workerUrl = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
 const isWorker = (id?: string | null): boolean => id?.endsWith('.worker.ts') === true;
+
+/** The modules that a text's first figure starts from. */
+const firstFigure = {
+  loader: moduleList(['core/authoring/language/lazy.ts']),
+  locks: moduleList(['core/authoring/language/build/locks.ts']),
+  calls: moduleList(['core/authoring/language/build/calls.ts']),
+  model: moduleList(['core/machines/workload/model.ts']),
+};
+/** The folders that get shared files of their own. */
+const parts: Readonly<Record<string, (id: string) => boolean>> = {
+  language: moduleList(['core/authoring/language/']),
+  text: moduleList(['core/text/']),
+};
+const isEmbed = moduleList(['web/embed/']);
 
 /** Bundles the workers with the embedded figures. Vite would give each its own copy of the simulator. @param root the repository. */
 export function sharedWorkers(root: string): Plugin[] {
@@ -31,9 +46,9 @@ function bundleWorkers(root: string, onBundled: (bundle: Rolldown.OutputBundle) 
       return { ...options, input: [...(options.input as string[]), ...workers] };
     },
     buildEnd() {
-      const figures = [...this.getModuleIds()].filter((id) => id.includes('/web/embed/'));
+      const figures = [...this.getModuleIds()].filter(isEmbed);
       embedded = importedBy(this, figures, 'all');
-      groupOf = firstFigureGroups(this, normalizePath(root));
+      groupOf = firstFigureGroups(this);
     },
     outputOptions: (options) => ({
       ...options,
@@ -50,12 +65,14 @@ function bundleWorkers(root: string, onBundled: (bundle: Rolldown.OutputBundle) 
 }
 
 /** What a text's first figure needs comes in a few large files, which compress better. Lessons don't need the language's. */
-function firstFigureGroups(graph: Rolldown.PluginContext, root: string): (id: string) => string | null {
-  const neededFor = (file: string) => importedBy(graph, [`${root}/core/${file}.ts`], 'static');
-  const always = neededFor('language/lazy');
-  const [locks, calls] = [neededFor('language/build/locks'), neededFor('language/build/calls')];
+function firstFigureGroups(graph: Rolldown.PluginContext): (id: string) => string | null {
+  const neededFor = (isEntry: (id: string) => boolean) =>
+    importedBy(graph, [...graph.getModuleIds()].filter(isEntry), 'static');
+  const always = neededFor(firstFigure.loader);
+  const locks = neededFor(firstFigure.locks);
+  const calls = neededFor(firstFigure.calls);
   // Lessons on locks import the model, and would get all call policies with it.
-  const model = neededFor('machines/workload/model');
+  const model = neededFor(firstFigure.model);
   function usersOf(id: string): string | undefined {
     if (always.has(id) || (locks.has(id) && calls.has(id))) return 'all';
     if (calls.has(id)) return model.has(id) ? 'model' : 'calls';
@@ -63,8 +80,8 @@ function firstFigureGroups(graph: Rolldown.PluginContext, root: string): (id: st
   }
   return (id) => {
     const users = usersOf(id);
-    const [, part = 'simulator'] = /\/core\/(language|text)\//.exec(id) ?? [];
-    return !users || id.endsWith('/lazy.ts') ? null : `shared-${part}-${users}`;
+    const part = Object.keys(parts).find((name) => parts[name]!(id)) ?? 'simulator';
+    return !users || firstFigure.loader(id) ? null : `shared-${part}-${users}`;
   };
 }
 

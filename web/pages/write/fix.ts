@@ -1,6 +1,11 @@
 import { run, type TextRun } from '../../../core/authoring/language/index.ts';
 import type { Counter } from '../../../core/authoring/language/parse/events.ts';
-import { isHarm, overloadRemedies, remediesFor, withSentence } from '../../../core/authoring/language/judge/remedies.ts';
+import {
+  isHarm,
+  overloadRemedies,
+  remediesFor,
+  withSentence,
+} from '../../../core/authoring/language/judge/remedies.ts';
 import { verdictOf } from '../../../core/authoring/language/judge/verdict.ts';
 import type { Script } from '../../../core/authoring/language/parse/script.ts';
 import { formatTime, tokenize } from '../../../core/authoring/language/parse/tokens.ts';

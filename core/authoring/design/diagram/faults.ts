@@ -1,6 +1,11 @@
 /** Freezes, crashes and partitions: a band on the lifeline, with a note at each end. */
 import type { Instant } from '../../../pictures/frame/stage/track.ts';
-import { type Disturbance, type ImmediateFault, narrator, preludeMs } from '../../../machines/program/design-protocol.ts';
+import {
+  type Disturbance,
+  type ImmediateFault,
+  narrator,
+  preludeMs,
+} from '../../../machines/program/design-protocol.ts';
 import { faultWords } from '../../../pictures/stage/sequence/wording.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import type { FaultRecord } from '../../../trace/record.ts';

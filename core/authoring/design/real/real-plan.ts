@@ -1,6 +1,11 @@
 /** What a real run takes from the simulation that comes before it. */
 
-import { narrator, zookeeperId, type DesignPlan, type ImmediateFault } from '../../../machines/program/design-protocol.ts';
+import {
+  narrator,
+  zookeeperId,
+  type DesignPlan,
+  type ImmediateFault,
+} from '../../../machines/program/design-protocol.ts';
 import { ProgramError } from '../../sandbox/program-error.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import { faultsRequestedIn, type RequestedFault } from '../design-scenario.ts';

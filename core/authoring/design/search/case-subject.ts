@@ -9,7 +9,13 @@ import { roundToMicros } from '../../../simulator/scenario/faults.ts';
 import type { Candidate } from '../../../analysis/search/candidates.ts';
 import { memoize } from '../../../collections/memoize.ts';
 import { momentsIn, type InjectionPoint } from '../../../analysis/search/moments.ts';
-import type { MovedStart, RaceSubject, StartRange, Variation, VariedRun } from '../../../analysis/search/races/subject.ts';
+import type {
+  MovedStart,
+  RaceSubject,
+  StartRange,
+  Variation,
+  VariedRun,
+} from '../../../analysis/search/races/subject.ts';
 import { defaultLimits } from '../../../analysis/search/search.ts';
 import type { TraceRecord } from '../../../trace/record.ts';
 import type { DesignCase, DesignRun } from '../design.ts';

@@ -2,7 +2,12 @@
 import { constants } from 'node:os';
 import { callOfTry } from '../../../analysis/facts/overload.ts';
 import { httpStatusOf, type ConnectionError } from '../../../analysis/facts/requests.ts';
-import { CallsRun, type CallsEvent, type CallsPlan, type CodeState } from '../../../authoring/language/own-code/calls-run.ts';
+import {
+  CallsRun,
+  type CallsEvent,
+  type CallsPlan,
+  type CodeState,
+} from '../../../authoring/language/own-code/calls-run.ts';
 import { withOwnCode } from '../../../authoring/language/own-code/play-calls.ts';
 import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';

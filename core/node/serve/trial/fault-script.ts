@@ -3,7 +3,13 @@ import { eventForms } from '../../../authoring/language/parse/events.ts';
 import { parseFaultSentence, type FaultSentence } from '../../../authoring/language/parse/faults.ts';
 import { form, matchAny, type Form, type Value } from '../../../authoring/language/parse/form.ts';
 import { tokenize, type Token } from '../../../authoring/language/parse/tokens.ts';
-import { canInject, classifyTarget, describeRefusal, faultKinds, isServer } from '../../../simulator/scenario/faults.ts';
+import {
+  canInject,
+  classifyTarget,
+  describeRefusal,
+  faultKinds,
+  isServer,
+} from '../../../simulator/scenario/faults.ts';
 import { plainSpaces } from '../../../text/decode.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import { checkPattern } from './path-pattern.ts';

@@ -2,7 +2,13 @@ import { errorIn, isSuccess } from '../../../analysis/facts/calls.ts';
 import type { Step } from '../../../analysis/facts/steps.ts';
 import type { StageCache } from '../../frame/stage/parts/cache-data.ts';
 import type { StagePart } from '../../frame/stage/stage.ts';
-import { cacheAsWritten, type CacheRules, isTooSlow, type Latencies, withLatency } from '../../../machines/cache/rules.ts';
+import {
+  cacheAsWritten,
+  type CacheRules,
+  isTooSlow,
+  type Latencies,
+  withLatency,
+} from '../../../machines/cache/rules.ts';
 import type { Feed } from '../../../trace/feed.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import type { Cast, Member } from '../cast.ts';

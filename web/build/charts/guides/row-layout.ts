@@ -1,7 +1,13 @@
 /** Lays out a diagram in the rows that its guide gives. Rows and the gaps between them are as tall as their text needs. */
 import { arrowKey } from '../../../../core/pictures/frame/chart/chart.ts';
 import type { ArrowRoute, Diagram, PlacedDiagram } from '../../../../core/pictures/frame/chart/diagram.ts';
-import { padding, sizeOfState, sizeOfText, startDot, wrapTexts } from '../../../../core/pictures/frame/chart/diagram-text.ts';
+import {
+  padding,
+  sizeOfState,
+  sizeOfText,
+  startDot,
+  wrapTexts,
+} from '../../../../core/pictures/frame/chart/diagram-text.ts';
 import type { Box } from '../../../../core/pictures/frame/figure/shape.ts';
 import type { Point } from '../../../../core/pictures/frame/figure/sheet.ts';
 import type { Guide, GuideArrow } from './guide.ts';

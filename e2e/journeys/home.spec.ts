@@ -1,0 +1,180 @@
+import { EventEmitter, once } from 'node:events';
+import { join } from 'node:path';
+import { expect, test, type Page } from 'playwright/test';
+import { pathSteps, stepOf } from '../../lessons/extras/path.ts';
+import { isMoving } from './is-moving.ts';
+import { watchForTrouble } from './page.ts';
+import { violations } from './violations.ts';
+
+const field = (page: Page) => page.getByRole('textbox', { name: 'What happened to you?' });
+const found = (page: Page) => page.getByRole('list', { name: 'Found' }).getByRole('link');
+
+const titleOf = (id: string) => stepOf(id).story.title;
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const system = (page: Page) => page.getByRole('figure').getByRole('img');
+
+// A running system would take CPU time from the journeys beside these.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test('the system runs, one press trips its breaker, and it can be paused', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('');
+  await expect(button(page, 'Pause')).toBeVisible();
+  expect(await isMoving(system(page))).toBe(true);
+  await button(page, 'Break the service').click();
+  await expect(page.locator('#reply')).toContainText('The breaker tripped.');
+  await button(page, 'Pause').click();
+  expect(await isMoving(system(page))).toBe(false);
+});
+
+test(
+  'a press counts before any script is there, and with reduced motion it shows its result',
+  { tag: '@long' },
+  async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    const scripts = new EventEmitter();
+    const released = once(scripts, 'release');
+    await page.route('**/*.js', (route) => released.then(() => route.continue()));
+    await page.goto('', { waitUntil: 'commit' });
+    await expect(system(page)).toContainText('closed');
+    await button(page, 'Break the service').click();
+    scripts.emit('release');
+    await expect(page.locator('#reply')).toContainText('The breaker tripped.');
+    await expect(system(page)).not.toContainText('closed');
+    expect(await isMoving(system(page))).toBe(false);
+    await button(page, 'Heal the service').press('Enter');
+    await expect(page.locator('#reply')).toContainText(/closed it\. It refused \d+ more calls/);
+    const before = await system(page).innerHTML();
+    await button(page, 'Step').click();
+    expect(await system(page).innerHTML()).not.toBe(before);
+    expect(trouble).toEqual([]);
+  },
+);
+
+test('on a small phone, every reader’s way in is on the first screen', { tag: '@engines' }, async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 660 });
+  await page.goto('');
+  for (const name of ['Start here', 'Look up a problem', 'For docs', 'For teams', 'For incidents'])
+    await expect(page.getByRole('link', { name }).first(), name).toBeInViewport({ ratio: 1 });
+  await expect(button(page, 'Break the service')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('link', { name: 'Look up a problem' }).click();
+  await expect(field(page)).toBeInViewport();
+});
+
+test('every link of the home page leads somewhere', async ({ page, request }) => {
+  await page.goto('');
+  const links = await page
+    .locator('a')
+    .evaluateAll((all: HTMLAnchorElement[]) => all.map((element) => element.pathname));
+  expect(links).toContain('/two-holders.html');
+  for (const path of new Set(links)) expect((await request.get(path)).status(), path).toBe(200);
+});
+
+test(
+  'the path is numbered, and a card’s stage loads only when it comes near',
+  { tag: '@engines' },
+  async ({ page }) => {
+    await page.goto('');
+    const cards = page.locator('.chapter ol').getByRole('link');
+    await expect(cards).toContainText(pathSteps.map(({ number, story }) => `${number} ${story.title}`));
+    const last = cards.last();
+    await expect(cards.first().locator('svg')).toBeAttached();
+    await expect(last.locator('svg')).toHaveCount(0);
+    await last.scrollIntoViewIfNeeded();
+    await expect(last.locator('svg text').first()).toBeVisible();
+    await expect(page.locator('.fallacies li').getByRole('link')).toHaveCount(8);
+  },
+);
+
+test('“Continue” returns to the beat that the reader left, and goes on after an ending', async ({ page }) => {
+  const link = page.getByRole('link', { name: 'Continue' });
+  await page.goto('two-holders.html#5');
+  await page.getByRole('link', { name: 'Zootrope' }).click();
+  await expect(link).toContainText(titleOf('two-holders'));
+  await link.click();
+  await expect(page).toHaveURL(/two-holders\.html#5$/);
+  await page.goto('how-locks-work.html#end');
+  await expect(page.getByRole('link', { name: 'Go on' })).toHaveAttribute('href', './build-a-lock.html');
+  await page.goto('');
+  await expect(link).toHaveAttribute('href', './build-a-lock.html');
+  await expect(page.getByText(`1 of ${pathSteps.length} finished`)).toBeVisible();
+});
+
+test('a few words find lessons, by keyboard', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('');
+  await page.keyboard.press('/');
+  await expect(field(page)).toBeFocused();
+  await page.keyboard.type('xqzzyk');
+  await expect(page.getByRole('status')).toContainText('No results');
+  await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(field(page)).toHaveValue('');
+  await page.keyboard.type('cron ran twice');
+  await expect(found(page)).toContainText([titleOf('runs-twice'), 'Who held the lock?']);
+  await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeHidden();
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/runs-twice\.html/);
+  expect(trouble).toEqual([]);
+});
+
+test('a log line is explained first, and the lessons follow', { tag: '@long' }, async ({ page }) => {
+  await page.goto('');
+  await field(page).fill(
+    '2026-12-17 21:27:54,806 WARN Client session timed out, have not heard from server in 26680ms for session id 0x100',
+  );
+  await expect(page.getByRole('status')).toContainText('26.7 s is two thirds of 40 s');
+  await expect(found(page).first()).toContainText(titleOf('session'));
+  await expect(found(page).last()).toContainText('Who held the lock?');
+});
+
+test('sentences are run, and lead to the page for writing them', { tag: '@long' }, async ({ page }) => {
+  await page.goto('');
+  await page.getByRole('button', { name: 'a run in sentences' }).click();
+  await expect(page.getByText('True. Ana writes the report over Bo’s')).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.press('Enter');
+  await page.keyboard.type('the report checks tokens');
+  await expect(page.getByText('Not true.')).toBeVisible();
+  await page.getByRole('link', { name: 'Open this run' }).click();
+  await expect(page.getByRole('textbox', { name: 'Your text' })).toContainText('the report checks tokens');
+});
+
+test('dropped files are read, and Back leads home again', { tag: '@long' }, async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('');
+  const client = await page.context().newCDPSession(page);
+  const data = {
+    items: [],
+    files: [join(import.meta.dirname, '../../docs/examples/incident/two-jobs')],
+    dragOperationsMask: 1,
+  };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await client.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
+  await expect(page.getByRole('main')).toContainText('ana wrote 25 times');
+  await expect(page).toHaveURL(/incident\.html$/);
+  await page.goBack();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('What happened to our lock');
+  await page.goBack();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('See why it broke.');
+  expect(trouble).toEqual([]);
+});
+
+for (const path of ['two-holders.html', 'explore.html#/two-holders/as-written', 'course.html'])
+  test(`${path} has the search, too`, { tag: '@long' }, async ({ page }) => {
+    await page.goto(path);
+    const button = page.getByRole('button', { name: 'Search' });
+    await button.click();
+    await expect(field(page)).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog', { name: 'Search' })).toBeHidden();
+    await page.keyboard.press('/');
+    await expect(field(page)).toBeFocused();
+    await page.keyboard.type('429 from 1 of 2 servers');
+    await expect(found(page).first()).toContainText(titleOf('timing-not-load'));
+    expect(await violations(page)).toEqual([]);
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(/timing-not-load\.html/);
+  });

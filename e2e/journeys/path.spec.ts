@@ -1,0 +1,54 @@
+import { expect, test } from 'playwright/test';
+import { chapters, essentials, pathSteps, rulesPageOf, stepOf, stepsIn } from '../../lessons/extras/path.ts';
+import { violations } from './violations.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test('a reader follows just the essentials, and each lesson shows its place', async ({ page }) => {
+  await page.goto('');
+  await expect(page.locator('.card', { hasText: 'Essential' })).toHaveCount(essentials.length);
+  await page.getByRole('link', { name: 'Follow the essentials' }).click();
+  await page.locator('a[href^="./two-holders.html?"]').click();
+  const number = essentials.indexOf('two-holders') + 1;
+  await expect(page.getByRole('banner')).toContainText(`${number} / ${essentials.length}`);
+  await page.goto(`${page.url()}#99`);
+  await expect(page.getByRole('link', { name: 'Next in The essentials' })).toHaveAttribute(
+    'href',
+    new RegExp(`^./${essentials[number]}.html`),
+  );
+  await page.goto('two-holders.html');
+  await expect(page.getByRole('banner')).toContainText(`${stepOf('two-holders').number} / ${pathSteps.length}`);
+});
+
+test('a part ends with a checklist to copy, and a design to break', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.setViewportSize({ width: 360, height: 660 });
+  await page.goto('idempotency.html#99');
+  await page.getByRole('link', { name: 'Go on' }).click();
+  await page.getByRole('checkbox', { name: 'Every try has its own timeout' }).check();
+  await page.getByRole('button', { name: 'Copy as Markdown' }).click();
+  await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /^- \[x\] \*\*Every try .*\]\(http.*\/kazoo-retry\.html\)\)$/m,
+  );
+  expect(await violations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+  const code = await page.getByRole('region', { name: 'The design' }).textContent();
+  await page.getByRole('link', { name: 'Open the design' }).click();
+  await expect(page.getByRole('textbox')).toHaveValue(code!);
+});
+
+test('every part’s rules print on one sheet, and lead to the next part or end the path', async ({ page }) => {
+  for (const [at, chapter] of chapters.entries()) {
+    await page.goto(`${rulesPageOf(chapter).id}.html`);
+    await expect(page.getByRole('checkbox')).toHaveCount(stepsIn(chapter).length);
+    expect((await page.pdf()).toString('latin1').match(/\/Type \/Page\b/g), chapter.id).toHaveLength(1);
+    const next = chapters[at + 1];
+    if (next)
+      await expect(page.getByRole('link', { name: 'Go on' })).toHaveAttribute(
+        'href',
+        `./${stepsIn(next)[0]!.story.id}.html`,
+      );
+  }
+  await expect(page.getByRole('heading', { name: 'the end of the path' })).toBeVisible();
+});

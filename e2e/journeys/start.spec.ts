@@ -1,0 +1,106 @@
+/** The site as `npm start` serves it, from a copy of the checkout that the journeys may edit. */
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { expect, test, type Page } from 'playwright/test';
+import { waitingPage } from '../../web/build/plugins/waiting.ts';
+import { copyCheckout } from '../suite/copy-checkout.ts';
+import { watchForTrouble } from './page.ts';
+import { lastingPort } from '../servers/free-port.ts';
+import { violations } from './violations.ts';
+
+let root: string;
+let server: ChildProcess;
+let site: string;
+let page: Page;
+let trouble: string[];
+
+// One server and one page, so that the browser loads each module once.
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser }) => {
+  root = copyCheckout();
+  const port = await lastingPort();
+  site = `http://127.0.0.1:${port}/`;
+  const args = ['node_modules/vite/bin/vite.js', '--host', '127.0.0.1', '--port', String(port), '--strictPort'];
+  server = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
+  for await (const line of createInterface(server.stdout!)) if (line.includes('Local')) break;
+  server.stdout!.resume();
+  page = await browser.newPage({ baseURL: site, reducedMotion: 'reduce' });
+  trouble = watchForTrouble(page);
+});
+
+test.afterEach(() => expect(trouble.splice(0)).toEqual([]));
+
+test.afterAll(async () => {
+  await page.close();
+  if (server.kill()) await once(server, 'close');
+  rmSync(root, { recursive: true });
+});
+
+test('the home page’s search leads to a lesson, which runs in a worker', async () => {
+  await page.goto('');
+  await page.getByRole('textbox', { name: 'What happened to you?' }).fill('fencing token');
+  await page.getByRole('list', { name: 'Found' }).getByRole('link', { name: 'Two holders' }).click();
+  await expect(page).toHaveURL(/two-holders\.html/);
+  await page.goto('two-holders.html#5');
+  await page.getByRole('button', { name: 'Freeze Ana' }).click();
+  await expect(page.getByRole('button', { name: 'Wake her' })).toBeVisible();
+});
+
+test('Explore shows a recording beside the run', async () => {
+  await page.goto('explore.html#/two-holders/as-written?v=1&beside=recorded');
+  await expect(page.getByRole('heading', { name: /^On Apache ZooKeeper \d/ })).toBeVisible();
+});
+
+test('a map is there, and so is a text’s run', async () => {
+  await page.goto('two-holders-map.html');
+  await expect(page.getByRole('application', { name: 'The code as it is: harm from 13 s' })).toBeVisible();
+  await page.goto('write.html');
+  await expect(page.getByText('True. Ana writes the report over Bo’s')).toBeVisible();
+});
+
+test('the manual’s embedded figure plays, and runs another seed', async () => {
+  await page.goto('manual-embedding.html');
+  const figure = page.getByRole('figure', { name: 'Two holders' });
+  await figure.getByRole('button', { name: 'Back' }).click();
+  await expect(figure.getByText('Ana wakes up, and runs her next line.')).toBeVisible();
+  await page.evaluate(() => {
+    document.body.innerHTML = '<zootrope-figure lesson="lease" seed="3"></zootrope-figure>';
+  });
+  await expect(page.getByRole('figure').getByRole('img')).toBeVisible();
+});
+
+test('texts and pictures are made on demand, and other addresses aren’t found', async () => {
+  expect(await (await page.request.get('lease.md')).text()).toMatch(/^# Her clock says/);
+  expect((await (await page.request.get('lease.png')).body()).toString('latin1', 1, 4)).toBe('PNG');
+  expect((await page.request.get('no-such-lesson.html')).status()).toBe(404);
+});
+
+test('an open lesson follows an edit of its story', async () => {
+  await page.goto('lease.html#1');
+  await expect(page.getByRole('button').first()).toBeVisible();
+  const file = join(root, 'lessons/lease/story.md');
+  const word = `Edit${Date.now()}`;
+  writeFileSync(file, readFileSync(file, 'utf8').replace('## ask: ', `## ask: ${word}. `));
+  await expect(page.getByRole('heading', { name: word })).toBeVisible();
+});
+
+test('the waiting page says what it waits for, and opens the beat that was asked for', async () => {
+  let finish!: () => void;
+  const isReady = new Promise<void>((resolve) => (finish = resolve));
+  let isFirst = true;
+  await page.route('clocks.html', async (route) => {
+    if (!isFirst) return isReady.then(() => route.fallback());
+    isFirst = false;
+    return route.fulfill({ status: 202, contentType: 'text/html', body: waitingPage });
+  });
+  await page.goto('clocks.html#2');
+  await expect(page.getByRole('heading')).toContainText('Running the lessons');
+  expect(await violations(page)).toEqual([]);
+  finish();
+  await expect(page).toHaveTitle('Clocks · Zootrope');
+  await expect(page).toHaveURL(/clocks\.html#2$/);
+});

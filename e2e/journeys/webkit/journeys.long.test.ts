@@ -1,0 +1,106 @@
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { samplePage } from '../embed-samples.ts';
+import { misfits } from '../misfits.ts';
+import { findWebKit } from '../../servers/find-browsers.ts';
+import type { ServedPage } from '../../servers/serve-page.ts';
+import { needs } from '../../suite/needs.ts';
+import { startWebKit, type WebKit } from './start-webkit.ts';
+import { serveWatchedSite } from './watched-site.ts';
+
+declare const pageErrors: string[];
+
+const driver = findWebKit();
+let site: ServedPage;
+let page: WebKit;
+
+const eventually = <Args extends unknown[]>(script: (...args: Args) => unknown, ...args: Args) =>
+  expect.poll(() => page.evaluate(script, ...args), { interval: 250 });
+
+// These run in the page.
+const textOf = (selector: string): string =>
+  [...document.querySelectorAll(selector)].map((found) => found.textContent.replace(/\s+/g, ' ')).join('\n');
+const countOf = (selector: string): number => document.querySelectorAll(selector).length;
+const decorationsOf = (selector: string): string[] => [
+  ...new Set([...document.querySelectorAll(selector)].map((found) => getComputedStyle(found).textDecorationLine)),
+];
+
+/** Waits until the page's script has replaced what was prerendered. */
+async function open(address: string): Promise<void> {
+  await page.open('about:blank');
+  await page.open(`${site.origin}/${address}`);
+  await eventually(countOf, '#first, main [aria-busy=true], [data-player=loading]').toBe(0);
+}
+
+describe('in WebKit', needs(driver), () => {
+  beforeAll(async () => {
+    site = await serveWatchedSite({ '/samples.html': samplePage() });
+    return () => site.close();
+  });
+  beforeAll(async () => {
+    page = await startWebKit(driver.found!.executablePath);
+    return page.close;
+  });
+  afterEach(async () => {
+    expect(await page.evaluate(() => pageErrors)).toEqual([]);
+  });
+
+  test('links in the manual are underlined', async () => {
+    await open('manual-testing.html');
+    await eventually(decorationsOf, 'main p a').toEqual(['underline']);
+  });
+
+  test('the write page marks its words, and pressing one changes the run', async () => {
+    await open('write.html');
+    await eventually(decorationsOf, '.marks span').toEqual(['underline']);
+    await page.click('.marks span', 'pause');
+    await page.click('button, [role=option]', 'kill ana');
+    await eventually(textOf, '.saying:not(.old)').toMatch(/Not true/);
+  });
+
+  test('a press in a primer meets its goal', async () => {
+    await open('how-locks-work.html');
+    await page.click('[data-control]', 'Run Ana');
+    await eventually(textOf, 'main .verdict').toContain('Saved in');
+  });
+
+  test('dragging a freeze causes a late write', async () => {
+    await open('two-holders.html#5');
+    // The first goal is a race against the clock, which a busy machine would lose.
+    await page.click('[data-show-me]');
+    await eventually(textOf, 'main .verdict').toMatch(/\b7 s/);
+    await page.drag(['[role=slider]', 'Ana is frozen'], 340);
+    await eventually(textOf, 'main').toMatch(/Ana wrote .* after Bo/);
+  });
+
+  test('a lesson plays a remedy in its own drawing', async () => {
+    await open('idempotency.html#6');
+    await page.click('button', 'Claim the key');
+    await eventually(textOf, 'main .verdict').toContain('One charge, one parcel');
+    await eventually(textOf, 'main svg text').toMatch(/Tap 3/i);
+  });
+
+  test('an exercise judges typed code', async () => {
+    await open('two-holders.html#14');
+    await page.click('textarea');
+    await page.pressWithControl('a');
+    await page.type('await work();\nnothing();');
+    await page.pressWithControl('\n');
+    await eventually(textOf, 'main [role=status]').toMatch(/Error\. Line 2.*nothing/);
+  });
+
+  test('every kind of embed fits, and a figure steps', async () => {
+    await open('samples.html');
+    await eventually(() =>
+      [...document.querySelectorAll('zootrope-figure')].every(({ shadowRoot }) => shadowRoot?.querySelector('.frame')),
+    ).toBe(true);
+    for (const width of [900, 320]) {
+      await page.evaluate((px) => (document.body.style.width = `${px}px`), width);
+      await eventually(misfits).toEqual([]);
+    }
+    await page.evaluate(() =>
+      document.querySelector('zootrope-figure')!.addEventListener('zootrope-rest', () => (document.title = 'Stepped')),
+    );
+    await page.click('button', 'Back');
+    await eventually(textOf, 'head title').toBe('Stepped');
+  });
+});

@@ -1,0 +1,131 @@
+import { readFileSync } from 'node:fs';
+import { expect, type Page, test } from 'playwright/test';
+import { designFragment } from '../../web/address/design-link.ts';
+import { watchForTrouble } from './page.ts';
+import { violations } from './violations.ts';
+
+const field = (page: Page) => page.getByRole('textbox', { name: 'Your design' });
+const verdict = (page: Page) => page.locator('[aria-label=Verdict][aria-busy=false]');
+const picker = (page: Page) => page.getByRole('combobox', { name: 'Examples and drafts' });
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const figure = (page: Page) => page.locator('figure');
+
+const withNote = (text: string) => `const a = participant('A');\nat(0, a, () => note('${text}'));\n`;
+/** Its search is long, and finds nothing. */
+const counter = `const db = store('DB', { n: 0 });
+for (let i = 0; i < 8; i++)
+  at(i * 1000, participant('C' + i), async () => {
+    for (let j = 0; j < 20; j++) await db.incr('n');
+  });
+claim.always('It never counts too much.', () => db.get('n') <= 160);`;
+
+async function open(page: Page, code: string): Promise<void> {
+  await page.goto(`write-design.html${await designFragment(code)}`);
+}
+
+async function typeAtEnd(page: Page, text: string): Promise<void> {
+  await field(page).press('ControlOrMeta+End');
+  await page.keyboard.type(text);
+}
+
+test('the first design passes, the search breaks it, and its lines reproduce that @engines', async ({ page }) => {
+  await page.goto('write-design.html');
+  await expect(verdict(page)).toContainText('It passes as written.');
+  const code = await field(page).inputValue();
+  await press(page, 'Break it');
+  await expect(figure(page)).toContainText('It breaks if');
+  await press(page, 'Show it as written');
+  await expect(figure(page)).not.toContainText('It breaks if');
+  await field(page).press('ControlOrMeta+Enter');
+  await press(page, 'Add to the code');
+  await expect(verdict(page)).toContainText('It fails as written.');
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(field(page)).toHaveValue(code);
+  await open(page, withNote('From a link'));
+  await expect(figure(page)).toContainText('From a link');
+});
+
+test('sentences load no QuickJS, and lead to designs, which are accessible', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  const downloads: string[] = [];
+  page.on('request', (request) => downloads.push(request.url()));
+  await page.goto('write.html#text=ana+takes+/lock');
+  await expect(page.getByRole('button', { name: 'Save picture' })).toBeEnabled();
+  expect(downloads.join()).not.toContain('.wasm');
+  await page.getByRole('link', { name: 'JavaScript' }).click();
+  await press(page, 'Break it');
+  await expect(verdict(page)).toContainText('It breaks.');
+  expect(downloads.join()).toContain('.wasm');
+  await press(page, 'Step');
+  expect(await violations(page)).toEqual([]);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.setViewportSize({ width: 360, height: 660 });
+  expect(await violations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  expect(trouble).toEqual([]);
+});
+
+test('a step shows its line, a mistake keeps the last picture, and labels stay text', async ({ page }) => {
+  await open(
+    page,
+    `${withNote('<b>first</b>')}${'// …\n'.repeat(297)}at(9, a, () => { note('last'); console.log(6 * 7); });\n`,
+  );
+  await expect(page.getByRole('region', { name: 'Console' })).toContainText('A: 42');
+  await page.getByRole('button', { name: '<b>first</b>' }).click();
+  await expect(page.locator('.current[data-line="2"]')).toBeInViewport();
+  await page.keyboard.press('ArrowDown');
+  await expect(page.locator('.current[data-line="300"]')).toBeInViewport();
+  await typeAtEnd(page, ')');
+  await expect(page.locator('.line.error')).toHaveAttribute('data-line', '301');
+  await expect(figure(page)).toContainText(/Out of date.*<b>first<\/b>/s);
+  await page.keyboard.press('Tab');
+  await expect(field(page)).toHaveValue(/\) {2}$/);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  await expect(field(page)).not.toBeFocused();
+  const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save SVG')]);
+  expect(readFileSync(await saved.path(), 'utf8')).toMatch(/^<svg(?!.*<b>).*first/s);
+});
+
+test('a draft survives a reload, an example, a link, Back and another tab', async ({ page, context }) => {
+  await open(page, '// M');
+  await typeAtEnd(page, 'ine');
+  await page.reload();
+  await expect(field(page)).toHaveValue('// Mine');
+  await picker(page).selectOption({ index: 1 });
+  await expect(field(page)).toHaveValue(/participant/);
+  await typeAtEnd(page, '//');
+  await page.goBack();
+  await expect(field(page)).toHaveValue('// Mine');
+  await typeAtEnd(page, ' ');
+  const other = await context.newPage();
+  await other.goto('write-design.html#design=1.eJw');
+  await expect(other.getByRole('alert')).toContainText('damaged');
+  await typeAtEnd(other, 'there');
+  await expect(field(other)).toHaveValue('// Mine there');
+  await typeAtEnd(page, 'here');
+  await open(page, '// Theirs');
+  await expect(field(page)).toHaveValue('// Theirs');
+  await expect(picker(page).locator('optgroup option')).toHaveText([/Mine here/, /Mine there/, /Draft/]);
+});
+
+test('Stop and an edit end a search, and a quiet one says what it tried', async ({ page }) => {
+  await open(page, counter);
+  await press(page, 'Break it');
+  await expect(verdict(page)).toContainText(/[1-9]\d* runs/);
+  await press(page, 'Stop');
+  await expect(verdict(page)).toContainText(/Stopped after.*tried/is);
+  await press(page, 'Break it');
+  await expect(page.getByRole('progressbar')).toBeVisible();
+  await field(page).fill(withNote('Alone'));
+  await expect(verdict(page)).toContainText('claims nothing');
+  await press(page, 'Break it');
+  await expect(verdict(page)).toContainText(/No counterexample found.*tried/is);
+});
+
+test('a stuck worker is stopped, and the next edit runs', async ({ page }) => {
+  await open(page, 'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);');
+  await expect(verdict(page)).toContainText('We stopped your code');
+  await field(page).fill(withNote('Running again'));
+  await expect(figure(page)).toContainText('Running again');
+});

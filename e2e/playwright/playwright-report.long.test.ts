@@ -1,0 +1,88 @@
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { runPlaywright, type TitledResult } from './playwright-project.ts';
+import { lastingPort } from '../servers/free-port.ts';
+
+const root = join(import.meta.dirname, '../..');
+let results: TitledResult[] = [];
+
+beforeAll(async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-report-'));
+  cpSync(join(root, 'e2e/fixtures/playwright/failures'), folder, { recursive: true });
+  mkdirSync(join(folder, 'node_modules'));
+  symlinkSync(root, join(folder, 'node_modules/zootrope'));
+  symlinkSync(join(root, 'node_modules/playwright'), join(folder, 'node_modules/playwright'));
+  const port = await lastingPort();
+  const server = `http://127.0.0.1:${port}`;
+  const command = `node node_modules/zootrope/dist/core/node/cli.js serve --port 0 --control ${port}`;
+  const config = {
+    build: { external: ['**/dist/**'] },
+    expect: { timeout: 60_000 },
+    webServer: { command, url: `${server}/state` },
+  };
+  writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
+  results = await runPlaywright(folder, [], { ZOO_SERVER: server });
+  return () => rmSync(folder, { recursive: true });
+}, 240_000);
+
+function resultOf(title: string): TitledResult {
+  return results.find((result) => result.title === title)!;
+}
+
+function attached(title: string, type: string): string[] {
+  const files = resultOf(title).attachments.filter(({ contentType }) => contentType === type);
+  return files.map(({ path }) => readFileSync(path!, 'utf8'));
+}
+
+/** Each one's title and description. */
+function pictures(title: string): string[] {
+  return attached(title, 'image/svg+xml').map((svg) => /<title>(.*)<\/desc>/s.exec(svg)![1]!);
+}
+
+const doubleCharge = /^“expect 1 charge” is not true.*Harm: .*This breaks “expect 1 charge”/;
+const lateWrite = /^box wrote \/seats\/7 after losing \/locks\/7.*Loses \/locks\/7.*The check breaks here/;
+
+test.each([
+  ['double charge', doubleCharge],
+  ['double charge, reversed', doubleCharge],
+  ['own verdict', doubleCharge],
+  ['late write', lateWrite],
+  ['late write, reversed', lateWrite],
+  ['no rival', lateWrite],
+  ['both', /The check breaks here.*Makes an extra charge/],
+  ['own assertion', /The test failed: no &(lt|#60);b/],
+  ['missed fault', /^ZooKeeper.*This fault did not happen/],
+  ['open request', /Is still waiting when the test ends/],
+  ['many writes', /^rival wrote \/seats\/1 without \/locks\/1.*Holds \/locks\/1.*breaks here.* \d+ of 1\d\d events/],
+  ['many payments', /a second time. This breaks/],
+])('the first picture explains the failure: %s', (title, shown) => {
+  expect(pictures(title)[0]).toMatch(shown);
+});
+
+test('a test that passes has no attachments', () => {
+  expect(resultOf('passes')).toMatchObject({ status: 'passed', attachments: [] });
+});
+
+test('the error, both pictures and both pages give a charge the same time', () => {
+  const { message } = resultOf('double charge').errors[0]!;
+  const [, time] = /first extra one at (\d+\.\d\d s)/.exec(message)!;
+  expect(message).toContain(`${time}  Call 2: the bank charges`);
+  const drawn = [...attached('double charge', 'image/svg+xml'), ...attached('double charge', 'text/html')];
+  expect(drawn.map((markup) => markup.includes(`>${time}<`))).toEqual([true, true, true, true]);
+  const [, sent] = /(\d+\.\d\d s) .*sends/.exec(message)!;
+  expect(drawn[0]).toContain(`>${sent}<`);
+  expect(resultOf('many payments').errors[0]!.message).toMatch(/The text’s 500 s is \d+\.\d\d s here/);
+});
+
+test.each(['late write', 'no rival'])('both pictures show the expiry inside the payment: %s', (title) => {
+  const [zoo, service] = pictures(title);
+  expect(zoo).toMatch(/Gets POST \/charges.*Loses \/locks\/7.*Bank: Charges.*without \/locks\/7/);
+  expect(service).toMatch(/loses \/locks\/7: its session expires \(during POST \/charges\).*Bank: Charges/);
+});
+
+test('of an earlier turn, a picture shows only the lock that is still held', () => {
+  expect(pictures('no rival')[0]).toContain('Has held /locks/7 since before the test');
+  expect(pictures('no rival')[0]).not.toMatch(/queues|\/locks\/1/);
+});

@@ -1,0 +1,90 @@
+import type { Browser, Page } from 'playwright';
+import { playBeat } from '../../journeys/story-page.ts';
+import { openMeter } from './meter.ts';
+import { interleaved, measured } from './rounds.ts';
+import { withSite } from './site.ts';
+
+/** In a lesson, the question's run, once its fault has been caused. */
+const addresses = {
+  'Explore, 3 workers': 'explore.html#/lock-recipe/as-written',
+  'Explore, 50 callers': 'explore.html#/timing-not-load/as-written',
+  'lesson, 3 workers': 'lock-recipe.html#1',
+  'lesson, 50 callers': 'timing-not-load.html#1',
+};
+/** A lesson doesn't number its steps. */
+const lessonMoves = 20;
+/** Places to drag to, as shares of the timeline's width, back and forth. */
+const dragShares = Array.from({ length: 11 }, (_, i) => ((i * 7) % 11) / 10);
+
+type Action = () => Promise<void>;
+
+/**
+ * CPU time of the browser's main thread for one move on the stage: script, style, layout and paint. Every figure includes
+ * the cost of sending the input and waiting for the frame, which `unbound key` measures by itself.
+ */
+export async function benchScrub(rounds: number, progress: (line: string) => void) {
+  const results: Record<string, unknown> = { unit: 'ms of CPU' };
+  await withSite(async (browser, origin) => {
+    for (const [name, address] of Object.entries(addresses)) {
+      progress(`  ${name}`);
+      results[name] = await benchPage(browser, `${origin}/${address}`, rounds, progress);
+    }
+  });
+  return results;
+}
+
+async function benchPage(browser: Browser, url: string, rounds: number, progress: (line: string) => void) {
+  // With reduced motion, a step is painted in a single frame.
+  const viewport = { width: 1280, height: 800 };
+  const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
+  await page.goto(url);
+  const isLesson = !url.includes('explore.html');
+  if (isLesson) await playBeat(page);
+  const timeline = page.getByRole('slider', { name: 'Timeline' });
+  const moveCount = isLesson ? lessonMoves : (await stepCount(page)) - 1;
+  const { x, y, width } = (await timeline.boundingBox())!;
+  const timesOf = await createMeter(page);
+  const medianMs = async (actions: Action[]) => measured(await timesOf(actions)).median;
+  const presses = (key: string): Action[] => Array.from({ length: moveCount }, () => () => page.keyboard.press(key));
+
+  async function stepThrough(): Promise<number[]> {
+    await timeline.press('Home');
+    return timesOf([...presses('ArrowRight'), ...presses('ArrowLeft')]);
+  }
+
+  async function drag(): Promise<number> {
+    await timeline.hover();
+    await page.mouse.down();
+    const tookMs = await medianMs(dragShares.map((share) => () => page.mouse.move(x + share * width, y + 10)));
+    await page.mouse.up();
+    return tookMs;
+  }
+
+  const measures = {
+    'median step': async () => measured(await stepThrough()).median,
+    'slowest step': async () => Math.max(...(await stepThrough())),
+    'median frame of a drag': drag,
+    'unbound key': () => medianMs(presses('x')),
+  };
+  const result = await interleaved(measures, rounds, progress);
+  await page.close();
+  return result;
+}
+
+/** Reads the debugger's “1 of 23”. */
+async function stepCount(page: Page): Promise<number> {
+  const text = await page.locator('.sentence .count').textContent();
+  return Number(/of\s+(\d+)/.exec(text!)![1]);
+}
+
+/** @returns a function that performs actions, one a frame, and gives the CPU time of each. */
+async function createMeter(page: Page): Promise<(actions: Action[]) => Promise<number[]>> {
+  const meter = await openMeter(page);
+  const painted = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+  return async (actions) => {
+    const times: number[] = [];
+    await painted();
+    for (const act of actions) times.push(await meter.cpuMs(() => act().then(painted)));
+    return times;
+  };
+}

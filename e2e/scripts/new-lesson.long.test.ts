@@ -1,0 +1,37 @@
+import { execFile } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
+
+const root = join(import.meta.dirname, '../..');
+const scripts = ['e2e/run.js', 'e2e/scripts'];
+
+test('in a copy of the repository, a new lesson with the guide’s edits passes its tests, and none of it is frozen', async () => {
+  const copy = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-lesson-')));
+  onTestFinished(() => rmSync(copy, { recursive: true }));
+  for (const path of ['core', 'lessons', 'docs', 'package.json', 'tsconfig.json', '.oxfmtrc.json', ...scripts])
+    cpSync(join(root, path), join(copy, path), { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+
+  const run = (...command: string[]) =>
+    promisify(execFile)(process.execPath, ['e2e/run.js', ...command], { cwd: copy });
+  const read = (file: string) => readFileSync(join(copy, file), 'utf8');
+  const edit = (file: string, before: string, added: string) =>
+    writeFileSync(join(copy, file), read(file).replace(before, `${added}\n${before}`));
+  const question = "Two leaders. Who doesn't win $1?";
+  await run('scripts/new-lesson.ts', 'split-brain', question);
+  const guide = read('docs/writing-a-lesson.md');
+  edit('lessons/split-brain/story.md', '## end:', /^## remedies:[^`]+/m.exec(guide)![0]);
+  edit('lessons/split-brain/lesson.ts', 'retry: {', /^patient: .*/m.exec(guide)![0]);
+  edit('lessons/split-brain/lesson.ts', 'calm:', /^danger: .*/m.exec(guide)![0]);
+
+  expect((await run('scripts/update-lesson.ts', 'split-brain')).stdout).toContain(
+    'lessons/split-brain passes its tests',
+  );
+  expect(read('lessons/split-brain/lesson.ts')).toContain(question);
+  expect(read('lessons/split-brain/scores.txt')).toMatch(/^patient /m);
+  for (const file of ['fixtures/stored-names.json', 'tests/__snapshots__/hashes.long.test.ts.snap'])
+    expect(read(`lessons/kit/${file}`)).toBe(readFileSync(join(root, 'lessons/kit', file), 'utf8'));
+});

@@ -1,0 +1,73 @@
+import type { Rolldown } from 'vite';
+import { moduleList } from './module-list.ts';
+import { stageChunkOf } from './stage-chunks.ts';
+
+/**
+ * The chunks that pages share. Each file costs a phone a round trip, and by default there is one for every set of pages that share
+ * a module.
+ */
+export const pageChunks: Rolldown.CodeSplittingGroup[] = [
+  {
+    name: 'svelte',
+    tags: ['$initial'],
+    test: moduleList(['node_modules/svelte/', 'web/player/Prose.svelte', 'web/player/painter-context.ts']),
+  },
+  // Listed before `figure`, which would take core/text along: pages that only format text would then load all of it.
+  {
+    name: 'common',
+    tags: ['$initial'],
+    test: moduleList(['core/text/', 'web/site/main.ts', 'web/storage/'], ['core/text/did-you-mean.ts']),
+  },
+  // A few lines each, and most pages use some of them.
+  {
+    name: 'basics',
+    test: moduleList([
+      'core/collections/',
+      'core/trace/fields.ts',
+      'core/trace/participant-of.ts',
+      'core/zk/paths.ts',
+      'core/zk/messages.ts',
+      'core/analysis/facts/report.ts',
+      'lessons/kit/knobs.ts',
+      'web/player/keys.ts',
+      'web/player/frame-clock.ts',
+      'web/player/serial-queue.ts',
+      'web/site/yield-to-input.ts',
+      'web/worker.ts',
+      'web/pages/course/course.ts',
+      'web/pages/course/current-course.ts',
+    ]),
+  },
+  { name: 'scenario', tags: ['$initial'], test: moduleList(['core/simulator/scenario/']) },
+  // What a story needs of the drawing code at its start. Without these two, it would load all of `figure`.
+  {
+    name: 'shapes',
+    test: moduleList([
+      'core/pictures/frame/figure/axis.ts',
+      'core/pictures/frame/figure/draw-spans.ts',
+      'core/pictures/frame/figure/figure.ts',
+      'core/pictures/frame/figure/looks.ts',
+      'core/pictures/frame/stage/looks.ts',
+      'core/pictures/frame/stage/track.ts',
+    ]),
+  },
+  { name: 'playback', test: moduleList(['core/pictures/frame/stage/playback.ts', 'web/player/finished-run.ts']) },
+  {
+    name: 'figure',
+    tags: ['$initial'],
+    test: moduleList(
+      ['core/pictures/frame/', 'web/figure/', 'web/run/job.ts'],
+      [
+        'core/pictures/frame/stage/',
+        'core/pictures/frame/chart/',
+        'core/pictures/frame/sequence/',
+        'core/pictures/frame/views/',
+        'core/pictures/frame/figure/svg.ts',
+        'core/pictures/frame/figure/paint.ts',
+        'core/pictures/frame/figure/in-page.ts',
+        'core/pictures/frame/figure/heading.ts',
+      ],
+    ),
+  },
+  { debugName: 'running stage', name: stageChunkOf, includeDependenciesRecursively: false },
+];
