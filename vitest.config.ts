@@ -12,6 +12,7 @@ declare module 'vitest' {
 
 /** Long tests that use no clock, socket or child process, so that a busy machine can't change their results. */
 const simulations = 'lessons/kit/tests/*.long.test.ts';
+const webkit = 'e2e/journeys/webkit/*.long.test.ts';
 
 const shared = {
   exclude: ['**/node_modules/**', 'dist/**'],
@@ -34,7 +35,7 @@ const shared = {
  * The files that take longest, which start first and in this order: if they came last, the other workers would be idle meanwhile.
  * Among the waiting ones, those that start many processes alternate with those that start few.
  */
-const longest = [
+export const longest = [
   'core/node/cli.test.ts',
   'core/node/cli/command-try.test.ts',
   'core/node/serve/serve.test.ts',
@@ -90,14 +91,15 @@ export default defineConfig({
       computing('unit-site', { include: ['{core,lessons,web,e2e}/**/*.site.test.ts'] }),
       // Compares our breakers and retries with other libraries. They are a large download, so `npm test` leaves them out.
       computing('references', { include: ['e2e/references/*.test.ts'], globalSetup: ['e2e/install.js'] }),
-      // The long projects take too long for `npm test`: `npm run test:all` runs them.
+      // The long projects take too long for `npm test`: CI runs them.
       computing('long', {
         include: ['{core,lessons,web,e2e}/**/*.long.test.ts'],
-        exclude: [...shared.exclude, '**/*.live.long.test.ts', simulations],
+        exclude: [...shared.exclude, '**/*.live.long.test.ts', simulations, webkit],
         globalSetup: ['e2e/install.js'],
       }),
       // They get only the processor time that the live tests leave, which can be almost none for minutes.
       computing('simulations', { include: [simulations], testTimeout: 1_200_000, hookTimeout: 1_200_000 }),
+      computing('webkit', { include: [webkit] }),
       waiting('live', 1),
       waiting('live-long', 2, 'e2e/install.js'),
     ],
