@@ -27,29 +27,25 @@ test('the system runs, one press trips its breaker, and it can be paused', async
   expect(await isMoving(system(page))).toBe(false);
 });
 
-test(
-  'a press counts before any script is there, and with reduced motion it shows its result',
-  { tag: '@long' },
-  async ({ page }) => {
-    const trouble = watchForTrouble(page);
-    const scripts = new EventEmitter();
-    const released = once(scripts, 'release');
-    await page.route('**/*.js', (route) => released.then(() => route.continue()));
-    await page.goto('', { waitUntil: 'commit' });
-    await expect(system(page)).toContainText('closed');
-    await button(page, 'Break the service').click();
-    scripts.emit('release');
-    await expect(page.locator('#reply')).toContainText('The breaker tripped.');
-    await expect(system(page)).not.toContainText('closed');
-    expect(await isMoving(system(page))).toBe(false);
-    await button(page, 'Heal the service').press('Enter');
-    await expect(page.locator('#reply')).toContainText(/closed it\. It refused \d+ more calls/);
-    const before = await system(page).innerHTML();
-    await button(page, 'Step').click();
-    expect(await system(page).innerHTML()).not.toBe(before);
-    expect(trouble).toEqual([]);
-  },
-);
+test('a press counts before any script is there, and with reduced motion it shows its result', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  const scripts = new EventEmitter();
+  const released = once(scripts, 'release');
+  await page.route('**/*.js', (route) => released.then(() => route.continue()));
+  await page.goto('', { waitUntil: 'commit' });
+  await expect(system(page)).toContainText('closed');
+  await button(page, 'Break the service').click();
+  scripts.emit('release');
+  await expect(page.locator('#reply')).toContainText('The breaker tripped.');
+  await expect(system(page)).not.toContainText('closed');
+  expect(await isMoving(system(page))).toBe(false);
+  await button(page, 'Heal the service').press('Enter');
+  await expect(page.locator('#reply')).toContainText(/closed it\. It refused \d+ more calls/);
+  const before = await system(page).innerHTML();
+  await button(page, 'Step').click();
+  expect(await system(page).innerHTML()).not.toBe(before);
+  expect(trouble).toEqual([]);
+});
 
 test('on a small phone, every reader’s way in is on the first screen', { tag: '@engines' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
@@ -119,7 +115,7 @@ test('a few words find lessons, by keyboard', async ({ page }) => {
   expect(trouble).toEqual([]);
 });
 
-test('a log line is explained first, and the lessons follow', { tag: '@long' }, async ({ page }) => {
+test('a log line is explained first, and the lessons follow', async ({ page }) => {
   await page.goto('');
   await field(page).fill(
     '2026-12-17 21:27:54,806 WARN Client session timed out, have not heard from server in 26680ms for session id 0x100',
@@ -129,7 +125,7 @@ test('a log line is explained first, and the lessons follow', { tag: '@long' }, 
   await expect(found(page).last()).toContainText('Who held the lock?');
 });
 
-test('sentences are run, and lead to the page for writing them', { tag: '@long' }, async ({ page }) => {
+test('sentences are run, and lead to the page for writing them', async ({ page }) => {
   await page.goto('');
   await page.getByRole('button', { name: 'a run in sentences' }).click();
   await expect(page.getByText('True. Ana writes the report over Bo’s')).toBeVisible();
@@ -142,7 +138,7 @@ test('sentences are run, and lead to the page for writing them', { tag: '@long' 
   await expect(page.getByRole('textbox', { name: 'Your text' })).toContainText('the report checks tokens');
 });
 
-test('dropped files are read, and Back leads home again', { tag: '@long' }, async ({ page }) => {
+test('dropped files are read, and Back leads home again', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('');
   const client = await page.context().newCDPSession(page);
@@ -163,7 +159,7 @@ test('dropped files are read, and Back leads home again', { tag: '@long' }, asyn
 });
 
 for (const path of ['two-holders.html', 'explore.html#/two-holders/as-written', 'course.html'])
-  test(`${path} has the search, too`, { tag: '@long' }, async ({ page }) => {
+  test(`${path} has the search, too`, async ({ page }) => {
     await page.goto(path);
     const button = page.getByRole('button', { name: 'Search' });
     await button.click();

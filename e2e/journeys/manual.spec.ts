@@ -71,7 +71,7 @@ for (const [width, colorScheme] of [
   [360, 'light'],
   [1280, 'dark'],
 ] as const)
-  test(`the manual is for everybody at ${width} px, ${colorScheme}`, { tag: '@long' }, async ({ page }) => {
+  test(`the manual is for everybody at ${width} px, ${colorScheme}`, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height: 740 });
     await page.emulateMedia({ colorScheme });

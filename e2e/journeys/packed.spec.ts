@@ -58,38 +58,36 @@ function typeErrors(folder: string, ...args: string[]): string {
   return spawnSync(process.execPath, [tsc, ...options, ...args], { cwd: folder, encoding: 'utf8' }).stdout;
 }
 
-test(
-  'the package brings the element: Node imports it without effect, a bundler takes it and its lessons along',
-  { tag: '@long' },
-  async ({ page }) => {
-    const folder = installed();
-    const program = `const before = Object.keys(globalThis).join();
+test('the package brings the element: Node imports it without effect, a bundler takes it and its lessons along', async ({
+  page,
+}) => {
+  const folder = installed();
+  const program = `const before = Object.keys(globalThis).join();
 await import('${element}');
 if (Object.keys(globalThis).join() !== before) throw new Error('it left something behind');`;
-    execFileSync(process.execPath, ['--input-type=module', '--eval', program], { cwd: folder });
+  execFileSync(process.execPath, ['--input-type=module', '--eval', program], { cwd: folder });
 
-    writeFileSync(join(folder, 'main.js'), `import '${element}';\n`);
-    writeFileSync(
-      join(folder, 'index.html'),
-      `<!doctype html><title>A page of somebody else’s</title><script type="module" src="./main.js"></script>
+  writeFileSync(join(folder, 'main.js'), `import '${element}';\n`);
+  writeFileSync(
+    join(folder, 'index.html'),
+    `<!doctype html><title>A page of somebody else’s</title><script type="module" src="./main.js"></script>
 <zootrope-figure lesson="two-holders"></zootrope-figure>
 <zootrope-figure machine="session"></zootrope-figure>
 <zootrope-figure lesson="lease" view="stage"></zootrope-figure>`,
-    );
-    await build({ root: folder, configFile: false, logLevel: 'error', build: { modulePreload: false } });
-    const dist = join(folder, 'dist');
-    const names = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) => /\.(js|html)$/.test(name));
-    const files = Object.fromEntries(names.map((name) => [`/${name}`, readFileSync(join(dist, name), 'utf8')]));
-    const site = await servePage({ ...files, '/': files['/index.html'] ?? '' }, "default-src 'self'");
-    await page.goto(`${site.origin}/`);
-    await expect(page.getByRole('figure', { name: 'Two holders' })).toBeVisible();
-    await expect(page.getByRole('figure')).toHaveCount(3);
-    site.close();
-    rmSync(folder, { recursive: true });
-  },
-);
+  );
+  await build({ root: folder, configFile: false, logLevel: 'error', build: { modulePreload: false } });
+  const dist = join(folder, 'dist');
+  const names = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) => /\.(js|html)$/.test(name));
+  const files = Object.fromEntries(names.map((name) => [`/${name}`, readFileSync(join(dist, name), 'utf8')]));
+  const site = await servePage({ ...files, '/': files['/index.html'] ?? '' }, "default-src 'self'");
+  await page.goto(`${site.origin}/`);
+  await expect(page.getByRole('figure', { name: 'Two holders' })).toBeVisible();
+  await expect(page.getByRole('figure')).toHaveCount(3);
+  site.close();
+  rmSync(folder, { recursive: true });
+});
 
-test('the package brings the command line, the client, the site and its manual', { tag: '@long' }, async () => {
+test('the package brings the command line, the client, the site and its manual', async () => {
   const folder = installed();
   const modules = join(folder, 'node_modules');
   link(folder, 'valibot', 'xstate', 'acorn', 'acorn-walk', 'quickjs-emscripten-core', '@jitl');
@@ -128,7 +126,7 @@ await zk.close();`;
   rmSync(folder, { recursive: true });
 });
 
-test('the package brings the types of its client, complete even when libraries are checked', { tag: '@long' }, () => {
+test('the package brings the types of its client, complete even when libraries are checked', () => {
   const folder = installed();
   const program = `import { clientPresets, connect, ZooKeeperError } from 'zootrope/client';
 import type { ClientOptions, SessionState, Stat, WatchedEvent, ZooKeeper } from 'zootrope/client';
@@ -191,7 +189,7 @@ test('two charges from a page', async ({ page, zooService }) => {
 `;
 
 for (const type of ['module', 'commonjs'])
-  test(`the Playwright fixtures work in a project of type ${type}`, { tag: '@long' }, ({ launchOptions }) => {
+  test(`the Playwright fixtures work in a project of type ${type}`, ({ launchOptions }) => {
     const folder = installed();
     link(folder, 'valibot', 'xstate', 'yaml', 'playwright');
     cpSync(join(repository, 'e2e/fixtures/playwright/own-ensemble'), folder, { recursive: true });
@@ -255,7 +253,7 @@ for (const type of ['module', 'commonjs'])
     rmSync(folder, { recursive: true });
   });
 
-test.describe('the manual’s Playwright project', { tag: '@long' }, () => {
+test.describe('the manual’s Playwright project', () => {
   let folder = '';
   test.beforeAll(async ({ launchOptions }) => {
     const unpacked = installed();
@@ -297,7 +295,7 @@ test.describe('the manual’s Playwright project', { tag: '@long' }, () => {
   });
 });
 
-test('the manual’s Vitest example passes', { tag: '@long' }, () => {
+test('the manual’s Vitest example passes', () => {
   const folder = installed();
   link(folder, 'valibot', 'xstate', 'vitest');
   const manual = readFileSync(join(folder, 'node_modules/zootrope/docs/testing.md'), 'utf8');
@@ -310,7 +308,7 @@ test('the manual’s Vitest example passes', { tag: '@long' }, () => {
   rmSync(folder, { recursive: true });
 });
 
-test('tryCalls runs unmodified libraries, with the same traces under node:test and Vitest', { tag: '@long' }, () => {
+test('tryCalls runs unmodified libraries, with the same traces under node:test and Vitest', () => {
   const folder = installed();
   link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', 'vitest');
   for (const name of ['@anthropic-ai', 'cockatiel', 'ky', 'openai', 'opossum', 'p-limit', 'p-retry', 'stripe'])
@@ -340,22 +338,19 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
   rmSync(folder, { recursive: true });
 });
 
-test(
-  'the service answers by request, and takes a page’s own, as its guide says',
-  { tag: '@long' },
-  async ({ launchOptions }) => {
-    const folder = installed();
-    link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', 'playwright');
-    cpSync(join(repository, 'e2e/fixtures/playwright/page-requests'), folder, { recursive: true });
-    const guide = readFileSync(join(folder, 'node_modules/zootrope/docs/testing-calls.md'), 'utf8');
-    const exampleOf = (heading: string) => /```\w+\n(.*?)```/s.exec(guide.split(`# ${heading}\n`)[1]!)![1]!;
-    const site = await servePage({ '/checkout': readFileSync(join(folder, 'checkout.html')) }, '');
-    const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
-    const files = {
-      'playwright.config.mjs': `export default ${JSON.stringify(config)};`,
-      'pay.spec.mjs': exampleOf('From a page'),
-      'resume.mjs': exampleOf('Answer by request'),
-      'types.mts': `import { mergeTests } from 'playwright/test';
+test('the service answers by request, and takes a page’s own, as its guide says', async ({ launchOptions }) => {
+  const folder = installed();
+  link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', 'playwright');
+  cpSync(join(repository, 'e2e/fixtures/playwright/page-requests'), folder, { recursive: true });
+  const guide = readFileSync(join(folder, 'node_modules/zootrope/docs/testing-calls.md'), 'utf8');
+  const exampleOf = (heading: string) => /```\w+\n(.*?)```/s.exec(guide.split(`# ${heading}\n`)[1]!)![1]!;
+  const site = await servePage({ '/checkout': readFileSync(join(folder, 'checkout.html')) }, '');
+  const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
+  const files = {
+    'playwright.config.mjs': `export default ${JSON.stringify(config)};`,
+    'pay.spec.mjs': exampleOf('From a page'),
+    'resume.mjs': exampleOf('Answer by request'),
+    'types.mts': `import { mergeTests } from 'playwright/test';
       import { test } from 'zootrope/playwright';
       import { startService, type TestService, type TestServiceOptions } from 'zootrope/testing';
       declare const own: Omit<TestService, 'requests'>;
@@ -364,18 +359,17 @@ test(
       ownTest('', ({ zooService, zooServiceOptions }) => void zooServiceOptions?.chunks?.join(zooService.requests!()[0].url));
       export const api = await startService('', { answer: ({ url }) => url, chunks: ({ body }) => [body] });
       export const start = (options: TestServiceOptions) => startService(options.chunks!.join(), options);`,
-    };
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-    const results = await runPlaywright(folder, []).finally(() => site.close());
-    expect(results).toMatchObject(Array(3).fill({ status: 'passed', errors: [] }));
-    expect(execFileSync(process.execPath, ['resume.mjs'], { cwd: folder, encoding: 'utf8' })).toBe('2\n');
-    expect(typeErrors(folder, '--declaration', 'types.mts')).toBe('');
-    rmSync(folder, { recursive: true });
-  },
-);
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const results = await runPlaywright(folder, []).finally(() => site.close());
+  expect(results).toMatchObject(Array(3).fill({ status: 'passed', errors: [] }));
+  expect(execFileSync(process.execPath, ['resume.mjs'], { cwd: folder, encoding: 'utf8' })).toBe('2\n');
+  expect(typeErrors(folder, '--declaration', 'types.mts')).toBe('');
+  rmSync(folder, { recursive: true });
+});
 
 for (const command of ['serve', 'site'])
-  test(`killing npx ends \`zootrope ${command}\`, though a connection is open`, { tag: '@long' }, async () => {
+  test(`killing npx ends \`zootrope ${command}\`, though a connection is open`, async () => {
     const folder = installed();
     link(folder, 'valibot', 'xstate');
     mkdirSync(join(folder, 'node_modules/.bin'));

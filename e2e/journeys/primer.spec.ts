@@ -41,7 +41,7 @@ test('a reader meets a goal, rewinds, and finds the play again', { tag: '@engine
   expect(trouble).toEqual([]);
 });
 
-test.describe('with normal motion', { tag: '@long' }, () => {
+test.describe('with normal motion', () => {
   test('the first picture needs no script, and a press before the scripts arrive is kept', async ({ page }) => {
     let release = () => {};
     const released = new Promise<void>((resolve) => (release = resolve));
@@ -128,7 +128,7 @@ test.describe('with normal motion', { tag: '@long' }, () => {
   });
 });
 
-test.describe('with reduced motion, on a touch screen', { tag: '@long' }, () => {
+test.describe('with reduced motion, on a touch screen', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' }, hasTouch: true });
 
   for (const [index, id] of primers.entries())

@@ -23,10 +23,10 @@ async function keepDownloads(page: Page): Promise<void> {
   });
 }
 
-for (const [at, variant] of ['burst', 'rate-limited', 'lock', 'semaphore'].entries())
+for (const variant of ['burst', 'rate-limited', 'lock', 'semaphore'])
   test(
     `the same seed gives the same bytes in Node and in this browser: ${variant}`,
-    { tag: at === 0 ? '@engines' : ['@engines', '@long'] },
+    { tag: '@engines' },
     async ({ page }) => {
       const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
       const file = join(folder, 'node.ndjson');

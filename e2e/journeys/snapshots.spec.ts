@@ -51,7 +51,7 @@ test.beforeEach(() => {
 });
 
 for (const [look, use] of Object.entries(looks))
-  test.describe(look, { tag: '@long' }, () => {
+  test.describe(look, () => {
     test.use(use);
 
     for (const lesson of look === 'light' ? lessons : oneOfEach)

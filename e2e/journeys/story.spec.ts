@@ -36,7 +36,7 @@ test('the question is answered and tried by keyboard', async ({ page }) => {
   await expect(page).toHaveURL(/#0$/);
 });
 
-test('a clicker reaches the end, past a stage that keeps its size and place', { tag: '@long' }, async ({ page }) => {
+test('a clicker reaches the end, past a stage that keeps its size and place', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await openBeat(page, 'two-holders.html');
   const stage = await page.locator('main > .stage').boundingBox();
@@ -53,7 +53,7 @@ test('a clicker reaches the end, past a stage that keeps its size and place', { 
   expect(trouble).toEqual([]);
 });
 
-test('Enter on the page goes on, and the progress bar is one stop for Tab', { tag: '@long' }, async ({ page }) => {
+test('Enter on the page goes on, and the progress bar is one stop for Tab', async ({ page }) => {
   await openBeat(page, 'two-holders.html#1');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#5$/);
@@ -78,42 +78,34 @@ test('a link and Back show a beat at rest, and an answer survives a reload', { t
   await expect(page.getByText('Your last guess: Only Bo')).toBeVisible();
 });
 
-test(
-  'fonts that came too late for the first paint are used from the next beat on',
-  { tag: '@long' },
-  async ({ page }) => {
-    let draw: (() => void) | undefined;
-    const isDrawn = new Promise<void>((resolve) => (draw = resolve));
-    await page.route('**/*.woff2', (route) => isDrawn.then(() => route.continue()));
-    await page.goto('two-holders.html', { waitUntil: 'commit' });
-    await expect(page.locator('svg text').first()).toBeVisible();
-    // In one call, because the script may replace the prerendered link between two.
-    const width = () => page.evaluate(() => document.querySelector('header a')!.getBoundingClientRect().width);
-    const standIn = await width();
-    draw?.();
-    // `document.fonts.ready` doesn't wait for a font that the browser has given up on.
-    await page.waitForFunction(() =>
-      performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2')),
-    );
-    await atRest(page);
-    await mainButton(page).click();
-    await expect.poll(width).not.toBe(standIn);
-  },
-);
+test('fonts that came too late for the first paint are used from the next beat on', async ({ page }) => {
+  let draw: (() => void) | undefined;
+  const isDrawn = new Promise<void>((resolve) => (draw = resolve));
+  await page.route('**/*.woff2', (route) => isDrawn.then(() => route.continue()));
+  await page.goto('two-holders.html', { waitUntil: 'commit' });
+  await expect(page.locator('svg text').first()).toBeVisible();
+  // In one call, because the script may replace the prerendered link between two.
+  const width = () => page.evaluate(() => document.querySelector('header a')!.getBoundingClientRect().width);
+  const standIn = await width();
+  draw?.();
+  // `document.fonts.ready` doesn't wait for a font that the browser has given up on.
+  await page.waitForFunction(() =>
+    performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2')),
+  );
+  await atRest(page);
+  await mainButton(page).click();
+  await expect.poll(width).not.toBe(standIn);
+});
 
-test(
-  'an old link to the lesson leads to its story, and one to a run to that run',
-  { tag: '@long' },
-  async ({ page }) => {
-    await page.goto('#/two-holders');
-    await expect(page).toHaveURL(/two-holders\.html$/);
-    await page.getByRole('link', { name: 'Explore this run' }).click();
-    await expect(page).toHaveURL(/#\/two-holders\/as-written\?v=1/);
-    await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
-  },
-);
+test('an old link to the lesson leads to its story, and one to a run to that run', async ({ page }) => {
+  await page.goto('#/two-holders');
+  await expect(page).toHaveURL(/two-holders\.html$/);
+  await page.getByRole('link', { name: 'Explore this run' }).click();
+  await expect(page).toHaveURL(/#\/two-holders\/as-written\?v=1/);
+  await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
+});
 
-test('stepping stays within the beat, and the reader can leave at any step', { tag: '@long' }, async ({ page }) => {
+test('stepping stays within the beat, and the reader can leave at any step', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await openBeat(page, 'two-holders.html#1');
   await playBeat(page);
@@ -129,7 +121,7 @@ test('stepping stays within the beat, and the reader can leave at any step', { t
   expect(trouble).toEqual([]);
 });
 
-test('on a phone, the state machine is one press away', { tag: '@long' }, async ({ page }) => {
+test('on a phone, the state machine is one press away', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
   await openBeat(page, 'two-holders.html#1');
   await button(page, 'State machine').click();

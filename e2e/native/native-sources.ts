@@ -1,7 +1,6 @@
 import { SourceMap } from 'node:module';
 import { resolve } from 'node:path';
 import type { ParsedStack } from 'vitest';
-import { engineFlags } from './engine-flags.ts';
 import { withoutTypes } from './strip-types.js';
 
 const root = resolve(import.meta.dirname, '../..').replaceAll('\\', '/');
@@ -28,7 +27,7 @@ function pointAtSource(_error: unknown, frame: ParsedStack): void {
  */
 export const nativeSources = process.argv.includes('run')
   ? {
-      execArgv: [...engineFlags, '--import', new URL('register.js', import.meta.url).href],
+      execArgv: ['--import', new URL('register.js', import.meta.url).href],
       server: { deps: { external: [sources] } },
       onStackTrace: pointAtSource,
     }

@@ -1,5 +1,5 @@
 /** Reads the test runners' JSON reports into one form. */
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite, JSONReportTest } from 'playwright/types/testReporter';
 import type { JsonTestResults } from 'vitest/node';
@@ -64,13 +64,13 @@ function fromVitest({ testResults }: JsonTestResults): FileResult[] {
 const playwrightOutcomes = { expected: 'passed', flaky: 'passed', unexpected: 'failed', skipped: 'skipped' } as const;
 
 /** A file's tests are spread over the workers, so its duration is their sum. Each project counts as a file of its own. */
-function fromPlaywright({ suites }: JSONReport): FileResult[] {
+function fromPlaywright({ config, suites }: JSONReport): FileResult[] {
   return suites.flatMap((suite) => {
     const tests = testsIn(suite);
     return [...new Set(tests.map(({ projectName }) => projectName))].map((project) => {
       const own = tests.filter(({ projectName }) => projectName === project);
       return {
-        file: `e2e/${suite.file} (${project})`,
+        file: `${relative('.', join(config.rootDir, suite.file))} (${project})`,
         durationMs: own.flatMap(({ results }) => results).reduce((sum, { duration }) => sum + duration, 0),
         outcomes: own.map(({ status }) => playwrightOutcomes[status]),
         failures: own

@@ -1,32 +1,46 @@
 /**
- * Builds, then runs the tests in two lanes: those that wait for real servers run beside those that compute.
+ * Runs one of three suites, each of which includes the one before it:
  *
- *   npm test                    unit tests, short tests on ZooKeeper, the main browser journeys
- *   npm run test:all            also the long tests, kazoo's own suite, all journeys, Firefox and WebKit
- *   npm test -- --ci            also types, lint, format and publint
- *   npm test -- STEP…           only these steps, and what they need
+ *   npm test                    quick cases of every area, a real ZooKeeper, and a few journeys on the development server
+ *   npm test -- --ci            also format, lint, types, the long tests, the built site and package, and a sample of each sweep
+ *   npm run test:all            also the sweeps in full, Firefox, WebKit and kazoo's own suite
+ *
+ *   npm test -- STEP…           only these steps, and what they need; with --ci or --all, as that suite runs them
  *   npm test -- unit            for example: needs no server, browser or site
  *   npm test -- --list          prints the steps and their commands instead; combines with the above
  *
+ * As root on Debian or Ubuntu, it installs the system packages that are missing, and names them first.
  * Each step's whole output is in test-results/steps/STEP.log. The exit code is 1 if a step failed.
  */
 import { parseArgs } from 'node:util';
+import { packagesFor } from '../servers/apt.ts';
 import { runSuite } from './run-suite.ts';
-import { stepsNamed, stepsOf } from './steps.ts';
+import { smallestSuiteOf, stepsNamed, stepsOf, type Step } from './steps.ts';
+import { systemPackages } from './system-packages.ts';
+
+/** Names what the steps of `npm test` will install. The larger suites announce each further package as they come to it. */
+async function announceInstalls(steps: readonly Step[]): Promise<void> {
+  const finders = steps.filter(({ suite }) => suite === 'quick').flatMap(({ name }) => systemPackages[name] ?? []);
+  const packages: string[] = [];
+  for (const find of finders) packages.push(...(await packagesFor(find)));
+  if (packages.length > 0) console.log(`About to install with apt-get: ${packages.join(', ')}`);
+}
 
 const flag = { type: 'boolean' } as const;
 const { values, positionals } = parseArgs({ options: { all: flag, ci: flag, list: flag }, allowPositionals: true });
-const suite = values.ci ? 'ci' : values.all ? 'all' : 'quick';
+const named = stepsNamed(positionals);
+const suite = values.all ? 'all' : values.ci ? 'ci' : smallestSuiteOf(named);
 // Read by sampled.ts and needs.ts.
 process.env['ZOOTROPE_SUITE'] = suite;
-const steps = positionals.length > 0 ? stepsNamed(positionals) : stepsOf(suite);
+const steps = named.length > 0 ? named : stepsOf(suite);
 
 if (values.list) {
   for (const { name, command } of steps) console.log(`${name.padEnd(14)} ${command}`);
 } else {
+  console.log(`Steps: ${steps.map(({ name }) => name).join(', ')}`);
+  await announceInstalls(steps);
   const interrupted = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interrupted.abort());
-  console.log(`Steps: ${steps.map(({ name }) => name).join(', ')}`);
   const passed = await runSuite(steps, {
     folder: 'test-results/steps',
     out: process.stdout,

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import config from '../../vitest.config.ts';
 import { schedule } from './schedule.ts';
-import { stepsNamed, stepsOf, suites } from './steps.ts';
+import { smallestSuiteOf, stepsNamed, stepsOf, suites, type Step } from './steps.ts';
 
 test.each(suites)('the suite %s includes every step that its steps need', (suite) => {
   const steps = stepsOf(suite);
@@ -17,18 +17,42 @@ test('`npm run test:all` runs every Vitest project once', () => {
   expect(run.toSorted()).toEqual(projects.toSorted());
 });
 
-test('on two processors, the unit tests run while the site is being built', async () => {
-  const ended: string[] = [];
-  await schedule(stepsOf('quick'), {
-    processors: 2,
+test('`npm test` doesn’t build the site, and CI runs all of its steps', () => {
+  const quick = stepsOf('quick');
+  expect(quick.map(({ name }) => name)).toEqual(['unit-packages', 'packages', 'core', 'live', 'unit', 'dev-journeys']);
+  expect(stepsOf('ci')).toEqual(expect.arrayContaining(quick));
+});
+
+test('CI leaves only the other browsers and kazoo’s suite to `npm run test:all`', () => {
+  const left = stepsOf('all').filter((step) => !stepsOf('ci').includes(step));
+  expect(left.map(({ name }) => name)).toEqual(['browsers', 'kazoo', 'firefox', 'webkit']);
+});
+
+test.each([
+  ['unit', 'quick'],
+  ['long', 'ci'],
+  ['firefox', 'all'],
+])('the step %s, named alone, runs as in the suite %s', (name, suite) => {
+  expect(smallestSuiteOf(stepsNamed([name]))).toBe(suite);
+});
+
+test.each(suites)('in the suite %s, no test runs while system packages are installed', async (suite) => {
+  const running = new Set<Step>();
+  const isInstall = ({ command }: Step) => command.includes('suite/install.ts');
+  const beside: string[] = [];
+  await schedule(stepsOf(suite), {
+    processors: 8,
     signal: new AbortController().signal,
-    async run({ name }) {
-      if (name === 'site') await setImmediate();
-      ended.push(name);
+    async run(step) {
+      running.add(step);
+      if ([...running].some(isInstall)) for (const { name, report } of running) if (report) beside.push(name);
+      for (let turn = 0; turn < (isInstall(step) ? 20 : 1); turn++) await setImmediate();
+      running.delete(step);
       return 'passed';
     },
   });
-  expect(ended.slice(ended.indexOf('site'))).toEqual(['site', 'unit-site', 'journeys']);
+  // In `npm test`, the unit tests use nothing that is installed after them.
+  expect(new Set(beside)).toEqual(new Set(suite === 'quick' ? ['unit'] : []));
 });
 
 test.each([1, 2, 8])(

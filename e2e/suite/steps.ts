@@ -1,8 +1,7 @@
-/** Everything that `npm test`, `npm run test:all` and CI run. */
-import { engineFlags } from '../native/engine-flags.ts';
+/** Everything that `npm test`, CI and `npm run test:all` run. */
 
 /** Each suite includes the ones before it. */
-export const suites = ['quick', 'all', 'ci'] as const;
+export const suites = ['quick', 'ci', 'all'] as const;
 export type Suite = (typeof suites)[number];
 
 export interface Step {
@@ -30,16 +29,24 @@ function vitest(...projects: string[]): Pick<Step, 'command' | 'report'> {
 }
 
 /** Playwright empties its output folder when it starts, so each step has its own. */
-function playwright(...projects: [string, ...string[]]): Pick<Step, 'command' | 'report'> {
-  const chosen = projects.map((project) => `--project "${project}"`).join(' ');
+function playwright(name: string, options: string): Pick<Step, 'name' | 'command' | 'report'> {
   return {
-    command: `npx playwright test ${chosen} --reporter=list,json,./e2e/suite/skip-without-browser.ts --output test-results/playwright-${projects[0]}`,
+    name,
+    command: `npx playwright test ${options} --reporter=list,json,./e2e/suite/skip-without-browser.ts --output test-results/playwright-${name}`,
     report: 'playwright',
   };
 }
 
+/** Installs a row of system-packages.ts. */
+function install(name: string): Pick<Step, 'name' | 'command' | 'processors'> {
+  return { name, command: `node e2e/run.js suite/install.ts ${name}`, processors: 'none' };
+}
+
+/** The last steps that install system packages in the larger suites. */
+const installs = ['more-packages', 'browsers'];
+
 /** `live-long` can keep every processor busy for minutes. Beside it, checks would report late, and tests with sockets would time out. */
-const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site'];
+const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site', 'dev-journeys'];
 
 /**
  * Ready steps start in this order. Format, types and lint come first, so that a slip is reported within minutes.
@@ -48,49 +55,26 @@ const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site'];
  * System packages are installed by one step at a time, and never beside a test that uses them: apt may replace a running JVM's files.
  */
 export const steps: readonly Step[] = [
-  { name: 'tools', suite: 'all', processors: 'none', command: 'node e2e/install.js' },
-  {
-    name: 'unit-packages',
-    suite: 'quick',
-    processors: 'none',
-    command: 'node e2e/run.js suite/install.ts unit',
-    after: ['more-packages'],
-  },
-  {
-    name: 'packages',
-    suite: 'quick',
-    processors: 'none',
-    command: 'node e2e/run.js suite/install.ts quick',
-    needs: ['unit-packages'],
-  },
-  {
-    name: 'more-packages',
-    suite: 'all',
-    processors: 'none',
-    command: 'node e2e/run.js suite/install.ts all',
-    needs: ['tools'],
-  },
+  { name: 'tools', suite: 'ci', processors: 'none', command: 'node e2e/install.js' },
+  { ...install('unit-packages'), suite: 'quick' },
+  { ...install('packages'), suite: 'quick', needs: ['unit-packages'] },
+  { ...install('more-packages'), suite: 'ci', needs: ['tools', 'packages'] },
+  { ...install('browsers'), suite: 'all', needs: ['more-packages'] },
   { name: 'core', suite: 'quick', processors: 'one', command: 'npm run build:core' },
   { name: 'format', suite: 'ci', processors: 'one', command: 'npm run format:check' },
   { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
   { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
   // It would use all processors, but reserves one so that the unit tests start beside it.
-  {
-    name: 'site',
-    suite: 'quick',
-    processors: 'one',
-    command: `node ${engineFlags.join(' ')} node_modules/vite/bin/vite.js build`,
-    needs: ['core'],
-  },
+  { name: 'site', suite: 'ci', processors: 'one', command: 'npm run build:site', needs: ['core'] },
 
-  { name: 'live', suite: 'quick', processors: 'none', ...vitest('live'), needs: ['core', 'packages'] },
+  { name: 'live', suite: 'quick', processors: 'none', ...vitest('live'), needs: ['core', 'packages'], after: installs },
   {
     name: 'live-long',
-    suite: 'all',
+    suite: 'ci',
     processors: 'none',
     ...vitest('live-long'),
     // Programs of earlier releases run against the whole package, which includes the site.
-    needs: ['site', 'packages', 'more-packages'],
+    needs: ['site', 'more-packages'],
     after: beforeLiveLong,
   },
   {
@@ -99,17 +83,32 @@ export const steps: readonly Step[] = [
     processors: 'none',
     command: 'node e2e/run.js kazoo/run.ts --report $REPORT',
     report: 'kazoo',
-    needs: ['core', 'packages', 'more-packages'],
+    needs: ['core', 'more-packages'],
+    after: installs,
   },
 
   // Some unit tests wait for sockets and child processes, so they leave room for another step.
-  { name: 'unit', suite: 'quick', processors: 'one', ...vitest('unit'), needs: ['core', 'unit-packages'] },
-  { name: 'unit-site', suite: 'quick', processors: 'one', ...vitest('unit-site'), needs: ['site'] },
+  {
+    name: 'unit',
+    suite: 'quick',
+    processors: 'one',
+    ...vitest('unit'),
+    needs: ['core', 'unit-packages'],
+    after: installs,
+  },
+  {
+    ...playwright('dev-journeys', '--config e2e/journeys/dev-server'),
+    suite: 'quick',
+    processors: 'one',
+    needs: ['packages'],
+    after: installs,
+  },
+  { name: 'unit-site', suite: 'ci', processors: 'one', ...vitest('unit-site'), needs: ['site'], after: installs },
   { name: 'publint', suite: 'ci', processors: 'one', command: 'npx publint --strict', needs: ['site'] },
   // It uses the processors while `live-long` waits.
   {
     name: 'simulations',
-    suite: 'all',
+    suite: 'ci',
     processors: 'one',
     ...vitest('simulations'),
     needs: ['core'],
@@ -117,28 +116,34 @@ export const steps: readonly Step[] = [
   },
   {
     name: 'long',
-    suite: 'all',
+    suite: 'ci',
     processors: 'all',
     ...vitest('long', 'references'),
-    needs: ['site', 'tools', 'packages', 'more-packages'],
+    needs: ['site', 'more-packages'],
     // Beside it, these tests can get so little processor time that they time out.
     after: ['live-long', 'simulations'],
   },
   {
-    name: 'journeys',
-    suite: 'quick',
+    ...playwright('journeys', '--project chromium'),
+    suite: 'ci',
     processors: 'all',
-    ...playwright('chromium'),
-    needs: ['site', 'packages'],
+    needs: ['site', 'more-packages'],
     after: ['live-long', 'simulations'],
   },
   {
-    name: 'journeys-long',
+    ...playwright('firefox', '--project firefox'),
     suite: 'all',
     processors: 'all',
-    ...playwright('long', 'firefox'),
-    needs: ['site', 'tools', 'packages', 'more-packages'],
-    after: ['journeys'],
+    needs: ['site', 'browsers'],
+    after: ['live-long', 'simulations', 'journeys'],
+  },
+  {
+    name: 'webkit',
+    suite: 'all',
+    processors: 'all',
+    ...vitest('webkit'),
+    needs: ['site', 'browsers'],
+    after: ['live-long', 'simulations'],
   },
 ];
 
@@ -155,4 +160,9 @@ export function stepsNamed(names: readonly string[]): Step[] {
 
 export function stepsOf(suite: Suite): Step[] {
   return steps.filter((step) => suites.indexOf(step.suite) <= suites.indexOf(suite));
+}
+
+/** @returns the smallest suite that includes all of these steps. */
+export function smallestSuiteOf(chosen: readonly Step[]): Suite {
+  return suites.findLast((suite) => chosen.some((step) => step.suite === suite)) ?? 'quick';
 }

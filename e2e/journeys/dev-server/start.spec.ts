@@ -5,11 +5,12 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, test, type Page } from 'playwright/test';
-import { waitingPage } from '../../web/build/plugins/waiting.ts';
-import { copyCheckout } from '../suite/copy-checkout.ts';
-import { watchForTrouble } from './page.ts';
-import { lastingPort } from '../servers/free-port.ts';
-import { violations } from './violations.ts';
+import { waitingPage } from '../../../web/build/plugins/waiting.ts';
+import { copyCheckout } from '../../suite/copy-checkout.ts';
+import { watchForTrouble } from '../page.ts';
+import { lastingPort } from '../../servers/free-port.ts';
+import { button, mainButton, marked, openBeat } from '../story-page.ts';
+import { violations } from '../violations.ts';
 
 let root: string;
 let server: ChildProcess;
@@ -50,19 +51,29 @@ test('the home page’s search leads to a lesson, which runs in a worker', async
   await expect(page.getByRole('button', { name: 'Wake her' })).toBeVisible();
 });
 
+test('a lesson’s question is answered, and its run shows the right answer', async () => {
+  await page.goto('about:blank');
+  await openBeat(page, 'two-holders.html#0');
+  await mainButton(page).click();
+  await button(page, 'Only Bo').click();
+  await page.keyboard.press('End');
+  await expect(marked(page, 'Wrong')).toContainText('Only Bo');
+  await expect(marked(page, 'Right')).toContainText('Bo, then Ana');
+});
+
 test('Explore shows a recording beside the run', async () => {
   await page.goto('explore.html#/two-holders/as-written?v=1&beside=recorded');
   await expect(page.getByRole('heading', { name: /^On Apache ZooKeeper \d/ })).toBeVisible();
 });
 
-test('a map is there, and so is a text’s run', async () => {
+test('a map is there, and so is a text’s run', { tag: '@long' }, async () => {
   await page.goto('two-holders-map.html');
   await expect(page.getByRole('application', { name: 'The code as it is: harm from 13 s' })).toBeVisible();
   await page.goto('write.html');
   await expect(page.getByText('True. Ana writes the report over Bo’s')).toBeVisible();
 });
 
-test('the manual’s embedded figure plays, and runs another seed', async () => {
+test('the manual’s embedded figure plays, and runs another seed', { tag: '@long' }, async () => {
   await page.goto('manual-embedding.html');
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await figure.getByRole('button', { name: 'Back' }).click();
@@ -73,13 +84,13 @@ test('the manual’s embedded figure plays, and runs another seed', async () => 
   await expect(page.getByRole('figure').getByRole('img')).toBeVisible();
 });
 
-test('texts and pictures are made on demand, and other addresses aren’t found', async () => {
+test('texts and pictures are made on demand, and other addresses aren’t found', { tag: '@long' }, async () => {
   expect(await (await page.request.get('lease.md')).text()).toMatch(/^# Her clock says/);
   expect((await (await page.request.get('lease.png')).body()).toString('latin1', 1, 4)).toBe('PNG');
   expect((await page.request.get('no-such-lesson.html')).status()).toBe(404);
 });
 
-test('an open lesson follows an edit of its story', async () => {
+test('an open lesson follows an edit of its story', { tag: '@long' }, async () => {
   await page.goto('lease.html#1');
   await expect(page.getByRole('button').first()).toBeVisible();
   const file = join(root, 'lessons/lease/story.md');
@@ -88,7 +99,7 @@ test('an open lesson follows an edit of its story', async () => {
   await expect(page.getByRole('heading', { name: word })).toBeVisible();
 });
 
-test('the waiting page says what it waits for, and opens the beat that was asked for', async () => {
+test('the waiting page says what it waits for, and opens the beat that was asked for', { tag: '@long' }, async () => {
   let finish!: () => void;
   const isReady = new Promise<void>((resolve) => (finish = resolve));
   let isFirst = true;
@@ -103,4 +114,14 @@ test('the waiting page says what it waits for, and opens the beat that was asked
   finish();
   await expect(page).toHaveTitle('Clocks · Zootrope');
   await expect(page).toHaveURL(/clocks\.html#2$/);
+});
+
+test('an open lesson follows an edit of its painter', { tag: '@long' }, async () => {
+  await openBeat(page, 'lease.html#0');
+  const file = join(root, 'core/pictures/drawings/lock-board/paint.ts');
+  const draw = 'draw(scene, drawBoxes) {';
+  writeFileSync(file, readFileSync(file, 'utf8').replace(draw, `${draw} scene.pen.text('ink', [80, 20], 'Edited');`));
+  await expect(page.locator('[data-player] svg').getByText('Edited')).toBeVisible();
+  // The server restarts, and the page fails to reach it meanwhile.
+  trouble.length = 0;
 });
