@@ -1,10 +1,18 @@
-/** Stored traces, logs and command lines, given to `zootrope`. `runs.json` names files in `inputs/`, or unpacked traces. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
-import { fieldsOf } from './compare.ts';
+/** Stored traces, logs and command lines, given to `zootrope`. `runs.json` names the release's files, or unpacked traces. */
+import { writeFileSync } from 'node:fs';
+import { fieldsOf, setOf } from './compare.ts';
 import type { Probe } from './probe.ts';
 import { jsonOf, type Ended, type Project } from './project.ts';
 import type { Observation, Release } from './release.ts';
+import { unpackTrace } from './unpack-trace.ts';
+
+/** What `--json` says of one text or design. */
+interface Judged {
+  expect?: (boolean | null)[];
+  mistakes?: { code: string }[];
+  findings?: { code: string }[];
+  warnings?: { code: string }[];
+}
 
 interface Opened {
   incidents: {
@@ -18,9 +26,7 @@ interface Opened {
 
 export function commandLine(release: Release, project: Project): Probe[] {
   const traces = release.filesIn('traces').map((file): Probe => {
-    const name = file.replace(/\.gz$/, '');
-    const bytes = readFileSync(project.path(`traces/${file}`));
-    writeFileSync(project.path(name), file.endsWith('.gz') ? gunzipSync(bytes) : bytes);
+    const name = unpackTrace(project, file);
     return [`trace ${name}`, () => checkTrace(project, name)];
   });
   const runs = ((release.json('runs.json') ?? []) as string[][]).map((args): Probe => [
@@ -34,8 +40,8 @@ async function runCommand(project: Project, args: readonly string[]): Promise<Ob
   const [command, operand = ''] = args;
   if (command === 'figure') return drawingOf(await project.zootrope(args));
   const ended = await project.zootrope([...args, '--json']);
-  if (command === 'break') return searchOf(ended);
-  return command === 'run' && !operand.endsWith('.txt') ? verdictsOf(ended) : reportOf(ended);
+  if (command === 'break') return operand.endsWith('.js') ? designSearchOf(project, operand, ended) : searchOf(ended);
+  return command === 'run' && !/\.(txt|js)$/.test(operand) ? verdictsOf(ended) : reportOf(ended);
 }
 
 function drawingOf({ exit, stdout, said }: Ended): Observation {
@@ -43,15 +49,30 @@ function drawingOf({ exit, stdout, said }: Ended): Observation {
   return { exit, format, ...(said && { said }) };
 }
 
-/** A report on a text, a page or an exercise. */
+/** A report on a text, a design, a page or an exercise. */
 function reportOf(ended: Ended): Observation {
   const { exit, said } = ended;
-  const report = jsonOf(ended) as { verdict?: string; expect?: boolean[] };
-  return { exit, verdict: report.verdict, expect: report.expect, fields: fieldsOf(report), ...(said && { said }) };
+  const report = jsonOf(ended) as Judged & { verdict?: string; texts?: Judged[] };
+  return {
+    exit,
+    verdict: report.verdict,
+    ...resultsOf(report),
+    texts: report.texts?.map(resultsOf),
+    fields: fieldsOf(report),
+    ...(said && { said }),
+  };
+}
+
+function resultsOf({ expect, mistakes = [], findings = [], warnings = [] }: Judged): Observation {
+  const codes = [...mistakes, ...findings, ...warnings].map(({ code }) => code);
+  return { expect, ...(codes.length > 0 && { codes: setOf(codes) }) };
 }
 
 async function checkTrace(project: Project, name: string): Promise<Observation> {
-  const { fields: _fields, ...verdicts } = verdictsOf(await project.zootrope(['check', name, '--json']));
+  const ended = await project.zootrope(['check', name, '--json']);
+  const header = JSON.parse(project.read(name).split('\n', 1)[0]!) as object;
+  if ('design' in header) return reportOf(ended);
+  const { fields: _fields, ...verdicts } = verdictsOf(ended);
   return verdicts;
 }
 
@@ -72,6 +93,14 @@ function verdictsOf(ended: Ended): Observation {
 function searchOf(ended: Ended): Observation {
   const report = jsonOf(ended) as { goal: { id: string } };
   return { exit: ended.exit, goal: report.goal.id, fields: fieldsOf({ ...report, knobs: null, tried: null }) };
+}
+
+/** Any counterexample will do, as long as its lines reproduce the failure. */
+async function designSearchOf(project: Project, file: string, ended: Ended): Promise<Observation> {
+  const report = jsonOf(ended) as { harm: string | null; add: string[] };
+  writeFileSync(project.path('with-added-lines.js'), project.read(file) + report.add.join('\n'));
+  const { expect } = jsonOf(await project.zootrope('run with-added-lines.js --json')) as Judged;
+  return { exit: ended.exit, hasHarm: report.harm !== null, withWhatItAdds: expect, fields: fieldsOf(report) };
 }
 
 async function open(project: Project, ...args: string[]) {

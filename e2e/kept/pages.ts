@@ -80,7 +80,7 @@ function textOf(page: Page): Promise<string> {
   });
 }
 
-function codeOn(page: Page): Promise<string[]> {
+export function codeOn(page: Page): Promise<string[]> {
   return page.$$eval('textarea', (editors) => editors.map(({ value }) => value));
 }
 
@@ -92,7 +92,7 @@ function linksOn(page: Page): Promise<string[]> {
   );
 }
 
-function alertsOn(page: Page): Promise<string> {
+export function alertsOn(page: Page): Promise<string> {
   return page.evaluate(() =>
     [...document.querySelectorAll('[role=alert]')]
       .map((alert) => (alert.checkVisibility() ? alert.textContent.trim() : ''))

@@ -1,10 +1,12 @@
 import { anchors } from './anchors.ts';
 import { answers } from './answers.ts';
 import { commandLine } from './command-line.ts';
+import { designPages } from './design-pages.ts';
 import { embeds } from './embeds.ts';
 import { links } from './links.ts';
 import { names } from './names.ts';
 import { pages } from './pages.ts';
+import { picks } from './picks.ts';
 import { plays } from './plays.ts';
 import type { Part, Probe } from './probe.ts';
 import { programs, tries } from './programs.ts';
@@ -16,12 +18,12 @@ import { stories } from './stories.ts';
 import { surface } from './surface.ts';
 import { openTab } from './tab.ts';
 import { texts } from './texts.ts';
+import { tracePages } from './trace-pages.ts';
 
 async function browser(release: Release, project: Project): Promise<Probe[]> {
   const tab = await openTab(project);
-  return [links, stepLinks, embeds, storage, pages, stories, plays, answers].flatMap((probesOf) =>
-    probesOf(release, tab, project),
-  );
+  const kinds = [links, stepLinks, embeds, storage, pages, stories, plays, answers, picks, designPages, tracePages];
+  return kinds.flatMap((probesOf) => probesOf(release, tab, project));
 }
 
 /** By the name that entries of `seen.json` have in `part`. */

@@ -16,3 +16,10 @@ for (const release of releases.filter((release) => release.has('types')))
     const ended = await project.node(tsc, ...flags, '--typeRoots', join(product, 'node_modules/@types'), ...files);
     expect(ended).toMatchObject({ exit: 0, stdout: '' });
   });
+
+for (const release of releases.filter((release) => release.has('designs/jsconfig.json')))
+  test(`designs typed against ${release.name} still compile with its jsconfig.json`, async () => {
+    const project = createProject(release, product);
+    onTestFinished(() => project.close());
+    expect(await project.node(tsc, '--project', 'designs/jsconfig.json')).toMatchObject({ exit: 0, stdout: '' });
+  });
