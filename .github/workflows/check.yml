@@ -1,23 +1,29 @@
 # Checks every push and pull request. If that passes, it publishes the default branch's site, or releases a tag.
+# Every night, and before a release, it runs the sweeps in full.
 name: Check
 
 on:
   push:
   pull_request:
   workflow_dispatch:
+  schedule:
+    - cron: '17 2 * * *'
 
 permissions:
   contents: read
 
 concurrency:
-  group: check-${{ github.ref }}
+  # A push doesn't wait for the nightly run.
+  group: check-${{ github.ref }}${{ github.event_name == 'schedule' && '-nightly' || '' }}
   # A run on the default branch may be in the middle of publishing.
   cancel-in-progress: ${{ github.ref_name != github.event.repository.default_branch }}
 
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 150
+    env:
+      RUNS_ALL: ${{ github.event_name == 'schedule' || startsWith(github.ref, 'refs/tags/v') }}
     # The tests install Debian's browsers, fonts and ZooKeeper, which they do only as root.
     container:
       image: node:20.20.2-bookworm
@@ -29,7 +35,11 @@ jobs:
           persist-credentials: false
       # The runner's user owns the checkout and $HOME. Git and Firefox refuse to work as root in another user's folder.
       - run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
-      - run: .ci/run
+      - if: env.RUNS_ALL == 'false'
+        run: .ci/run
+      # It includes all that .ci/run does.
+      - if: env.RUNS_ALL == 'true'
+        run: npm ci && npm run test:all
       - if: failure()
         uses: actions/upload-artifact@v7.0.0
         with:
@@ -53,7 +63,7 @@ jobs:
   pages:
     needs: [check, newest-node]
     # Whatever a fork calls its default branch.
-    if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+    if: github.event_name != 'schedule' && github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
     uses: ./.github/workflows/pages.yml
     permissions:
       contents: read
