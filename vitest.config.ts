@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nativeSources } from './e2e/native/native-sources.ts';
+import { quickTests } from './e2e/suite/quick-tests.ts';
 import { isQuickSuite, skippedAsLong } from './e2e/suite/sampled.ts';
 
 declare module 'vitest' {
@@ -11,7 +12,13 @@ declare module 'vitest' {
 }
 
 /** Long tests that use no clock, socket or child process, so that a busy machine can't change their results. */
-const simulations = 'lessons/kit/tests/*.long.test.ts';
+const simulations = [
+  'core/{machines/*,authoring/language,incidents}/*.long.test.ts',
+  'lessons/{kit,extras}/*/**/*.long.test.ts',
+  'lessons/*/{lesson,morals,primer,choose,lesson-data}.long.test.ts',
+  'web/{branches,player,build/searches}/*.long.test.ts',
+];
+const liveLong = '**/*.live.long.test.ts';
 const webkit = 'e2e/journeys/webkit/*.long.test.ts';
 
 const shared = {
@@ -51,12 +58,12 @@ export const longest = [
   'core/node/client/faults.live.test.ts',
   'core/node/client/recipes.live.test.ts',
   'core/node/live/three-servers.live.long.test.ts',
+  'e2e/nemesis/nemesis.live.long.test.ts',
   'core/simulator/sim/differential.live.long.test.ts',
   'core/simulator/sim/stalls.live.long.test.ts',
   'core/node/cli/command-try.live.long.test.ts',
   'e2e/services/presets.live.long.test.ts',
   'core/simulator/sim/request-table.ensemble.live.long.test.ts',
-  'e2e/nemesis/nemesis.live.long.test.ts',
 ];
 
 class LongestFirst extends BaseSequencer {
@@ -68,6 +75,33 @@ class LongestFirst extends BaseSequencer {
     return (await super.sort(files)).toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }
+
+export const projects = [
+  computing('unit', {
+    include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
+    exclude: [...shared.exclude, '**/*.{live,long,site}.test.ts', 'e2e/references/**'],
+  }),
+  // These read what the site's build writes, so only they wait for it.
+  computing('unit-site', { include: ['{core,lessons,web,e2e}/**/*.site.test.ts'] }),
+  // Compares our breakers and retries with other libraries. They are a large download, so `npm test` leaves them out.
+  computing('references', { include: ['e2e/references/*.test.ts'], globalSetup: ['e2e/install.js'] }),
+  // The long projects take too long for `npm test`: CI runs them.
+  computing('long', {
+    include: ['{core,lessons,web,e2e}/**/*.long.test.ts'],
+    exclude: [...shared.exclude, liveLong, ...simulations, webkit],
+    globalSetup: ['e2e/install.js'],
+  }),
+  // They get only the processor time that the live tests leave, which can be almost none for minutes.
+  computing('simulations', {
+    include: simulations,
+    exclude: [...shared.exclude, liveLong],
+    testTimeout: 1_200_000,
+    hookTimeout: 1_200_000,
+  }),
+  computing('webkit', { include: [webkit] }),
+  waiting('live', 1),
+  waiting('live-long', 2, 'e2e/install.js'),
+];
 
 export default defineConfig({
   test: {
@@ -82,29 +116,13 @@ export default defineConfig({
     // One more than there are processors, since some tests wait for a socket or a child process. In the quick suite, other
     // steps fill those gaps, and an extra worker would only load and compile everything again.
     maxWorkers: availableParallelism() + (isQuickSuite ? 0 : 1),
-    projects: [
-      computing('unit', {
-        include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
-        exclude: [...shared.exclude, '**/*.{live,long,site}.test.ts', 'e2e/references/**'],
-      }),
-      // These read what the site's build writes, so only they wait for it.
-      computing('unit-site', { include: ['{core,lessons,web,e2e}/**/*.site.test.ts'] }),
-      // Compares our breakers and retries with other libraries. They are a large download, so `npm test` leaves them out.
-      computing('references', { include: ['e2e/references/*.test.ts'], globalSetup: ['e2e/install.js'] }),
-      // The long projects take too long for `npm test`: CI runs them.
-      computing('long', {
-        include: ['{core,lessons,web,e2e}/**/*.long.test.ts'],
-        exclude: [...shared.exclude, '**/*.live.long.test.ts', simulations, webkit],
-        globalSetup: ['e2e/install.js'],
-      }),
-      // They get only the processor time that the live tests leave, which can be almost none for minutes.
-      computing('simulations', { include: [simulations], testTimeout: 1_200_000, hookTimeout: 1_200_000 }),
-      computing('webkit', { include: [webkit] }),
-      waiting('live', 1),
-      waiting('live-long', 2, 'e2e/install.js'),
-    ],
+    projects: isQuickSuite ? projects.map(withQuickFiles) : projects,
   },
 });
+
+function withQuickFiles(project: TestProjectInlineConfiguration): TestProjectInlineConfiguration {
+  return { ...project, test: { ...project.test, include: quickTests[project.test!.name as string] ?? [] } };
+}
 
 /** Tests that mostly keep a processor busy. */
 function computing(name: string, files: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration {

@@ -166,7 +166,7 @@ test('a run that sets an earlier edition’s knobs uses that edition', async () 
   expect(JSON.parse(stdout)).toMatchObject({ variant: 'window', knobs: { calls: 60, burst: 100 } });
 });
 
-describe('an ensemble that does not answer is a 3 and one line', () => {
+describe('an ensemble that does not answer is a 3 and one line', { tags: 'long' }, () => {
   async function refused(port: number, says = 'no ZooKeeper answers at') {
     writeFileSync(path('old.ndjson'), 'what was there before');
     const on = ['--on', `127.0.0.1:${port}`, '--set', 'sessionTimeoutMs=4000'];

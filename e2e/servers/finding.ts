@@ -14,7 +14,7 @@ export function firstFound<T>(...looks: (() => Finding<T>)[]): Finding<T> {
 
 /** What a test run announces is for people: not on standard output, where a reporter may be writing JSON. */
 export function announce(text: string): void {
-  process.stderr.write(`zootrope: ${text}\n`);
+  process.stderr.write(`zootrope tests: ${text}\n`);
 }
 
 export function isCi(): boolean {

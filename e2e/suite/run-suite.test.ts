@@ -56,9 +56,10 @@ test('the summary adds up the reports and lists the slowest file first', async (
   expect(printed).toMatch(/Slowest files\n +9 s {2}slow\.py\n +1 s {2}quick\.py\n/);
 });
 
-test('what a passing step announces is shown', async () => {
-  const { printed } = await run([step('live', 'echo "zootrope: left open" >&2')]);
+test('what a passing step announces is shown, but not the warnings that its tests provoke', async () => {
+  const { printed } = await run([step('live', 'echo "zootrope tests: left open" >&2; echo "zootrope: no check" >&2')]);
   expect(printed).toContain('live: left open\n');
+  expect(printed).not.toContain('no check');
 });
 
 test('computing steps take turns beside a waiting one, at a lower priority until it ends', async () => {

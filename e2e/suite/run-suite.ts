@@ -19,7 +19,7 @@ export interface Settings {
 /** Vitest and Playwright print a line for each test that ends. */
 const [passedTest, failedTest] = [/^\s*✓ /, /^\s*[×✘] /];
 /** What `announce` writes, such as an install or a timing check that was skipped. */
-const notice = /^zootrope: /;
+const notice = /^zootrope tests: /;
 
 /** Runs the steps. A failed check or build prints its output at once, and failed tests above the summary. @returns whether all passed. */
 export async function runSuite(steps: readonly Step[], settings: Settings): Promise<boolean> {

@@ -7,6 +7,7 @@
  *
  *   npm test -- STEP…           only these steps, and what they need; with --ci or --all, as that suite runs them
  *   npm test -- unit            for example: needs no server, browser or site
+ *   npm test -- --ci unit       the same, with every unit test file
  *   npm test -- --list          prints the steps and their commands instead; combines with the above
  *
  * As root on Debian or Ubuntu, it installs the system packages that are missing, and names them first.

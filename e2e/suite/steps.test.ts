@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import config from '../../vitest.config.ts';
+import { projects } from '../../vitest.config.ts';
 import { schedule } from './schedule.ts';
 import { smallestSuiteOf, stepsNamed, stepsOf, suites, type Step } from './steps.ts';
 
@@ -10,11 +10,11 @@ test.each(suites)('the suite %s includes every step that its steps need', (suite
 });
 
 test('`npm run test:all` runs every Vitest project once', () => {
-  const projects = (config.test!.projects as { test: { name: string } }[]).map(({ test }) => test.name);
+  const names = projects.map(({ test }) => test!.name as string);
   const run = stepsOf('all')
     .filter(({ report }) => report === 'vitest')
     .flatMap(({ command }) => command.match(/(?<=--project )\S+/g) ?? []);
-  expect(run.toSorted()).toEqual(projects.toSorted());
+  expect(run.toSorted()).toEqual(names.toSorted());
 });
 
 test('`npm test` doesn’t build the site, and CI runs all of its steps', () => {

@@ -41,7 +41,9 @@ function skippedIn(files: readonly FileResult[]): string[] {
 
 function longSkipsIn(files: readonly FileResult[]): string[] {
   const count = files.reduce((sum, { longSkips = 0 }) => sum + longSkips, 0);
-  return count === 0 ? [] : [`Long tests skipped: ${count}. To run them and the long test files: npm test -- --ci`, ''];
+  return count === 0
+    ? []
+    : [`Long tests skipped: ${count}. To run them and all other test files: npm test -- --ci`, ''];
 }
 
 /** A viewer may show only the end of a long log, so the summary repeats what failed. */

@@ -2,7 +2,9 @@
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import config, { longest } from '../../vitest.config.ts';
+import { longest, projects as configured } from '../../vitest.config.ts';
+import { choicesIn } from './glob-choices.ts';
+import { quickTests } from './quick-tests.ts';
 
 interface Project {
   name: string;
@@ -11,7 +13,7 @@ interface Project {
 }
 
 const cwd = join(import.meta.dirname, '../..');
-const projects = (config.test!.projects as { test: Project }[]).map((project) => project.test);
+const projects = configured.map((project) => project.test as Project);
 const filesOf = new Map(
   projects.map(({ name, include, exclude }) => [name, globSync(include, { cwd, ignore: exclude })]),
 );
@@ -39,4 +41,15 @@ test('every pattern of a project matches a file', () => {
 
 test('the files that start first exist', () => {
   expect(longest.filter((file) => !testFiles.includes(file))).toEqual([]);
+});
+
+test.each(Object.entries(quickTests))('each quick pattern of %s names files of that project', (name, patterns) => {
+  const isOwn = (file: string) => filesOf.get(name)!.includes(file);
+  expect(patterns.flatMap(choicesIn).filter((glob) => !globSync(glob, { cwd }).some(isOwn))).toEqual([]);
+});
+
+test('`npm test` has a file from every area that has unit tests', () => {
+  const areaOf = (file: string) => /^(core\/[^/]+|lessons|web|e2e)\//.exec(file)?.[1];
+  const quick = globSync(quickTests['unit']!, { cwd });
+  expect(new Set(quick.map(areaOf))).toEqual(new Set(filesOf.get('unit')!.map(areaOf)));
 });

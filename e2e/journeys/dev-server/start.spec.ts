@@ -41,10 +41,9 @@ test.afterAll(async () => {
   rmSync(root, { recursive: true });
 });
 
-test('the home page’s search leads to a lesson, which runs in a worker', async () => {
+test('the home page leads to a lesson, which runs in a worker', async () => {
   await page.goto('');
-  await page.getByRole('textbox', { name: 'What happened to you?' }).fill('fencing token');
-  await page.getByRole('list', { name: 'Found' }).getByRole('link', { name: 'Two holders' }).click();
+  await page.getByRole('link', { name: 'Two holders' }).first().click();
   await expect(page).toHaveURL(/two-holders\.html/);
   await page.goto('two-holders.html#5');
   await page.getByRole('button', { name: 'Freeze Ana' }).click();
@@ -64,6 +63,14 @@ test('a lesson’s question is answered, and its run shows the right answer', as
 test('Explore shows a recording beside the run', async () => {
   await page.goto('explore.html#/two-holders/as-written?v=1&beside=recorded');
   await expect(page.getByRole('heading', { name: /^On Apache ZooKeeper \d/ })).toBeVisible();
+});
+
+// The search waits for every story to be made.
+test('the home page’s search leads to a lesson', { tag: '@long' }, async () => {
+  await page.goto('');
+  await page.getByRole('textbox', { name: 'What happened to you?' }).fill('fencing token');
+  await page.getByRole('list', { name: 'Found' }).getByRole('link', { name: 'Two holders' }).click();
+  await expect(page).toHaveURL(/two-holders\.html/);
 });
 
 test('a map is there, and so is a text’s run', { tag: '@long' }, async () => {

@@ -1,0 +1,30 @@
+/** The files of each Vitest project that `npm test` runs: quick ones from every area. CI runs the others too. */
+export const quickTests: Readonly<Record<string, string[]>> = {
+  unit: [
+    'tidy.test.ts',
+    'core/machines/*.test.ts',
+    'core/machines/{session,lock,retry,breaker,stack}/*.test.ts',
+    'core/{kernel,trace,zk,text,analysis,incidents,embedding}/**/*.test.ts',
+    'core/simulator/{scenario,sim/server}/*.test.ts',
+    'core/simulator/sim/ensemble.test.ts',
+    'core/pictures/{frame,lanes,views,drawings/ledger}/**/*.test.ts',
+    'core/pictures/stage/{causes,flights}.test.ts',
+    'core/authoring/language/{parse,judge}/*.test.ts',
+    'core/authoring/design/load-design.test.ts',
+    'core/node/{cli,testing}.test.ts',
+    'core/node/{client,machines}/*.test.ts',
+    'core/node/calls/start-service.test.ts',
+    'core/node/docs/{fence-figure,design-fence}.test.ts',
+    'lessons/two-holders/*.test.ts',
+    'lessons/kit/tests/{lessons,stories,listed,stored-names}.test.ts',
+    'lessons/kit/exercise/ledger.test.ts',
+    'web/{address,branches,embed,build/manual,build/plugins}/*.test.ts',
+    'web/player/experiment.test.ts',
+    'e2e/suite/{steps,test-files}.test.ts',
+  ],
+  live: [
+    'core/node/client/{client,recipes}.live.test.ts',
+    'core/node/live/cli.live.test.ts',
+    'core/node/machines/zookeeper.live.test.ts',
+  ],
+};
