@@ -5,6 +5,7 @@ import { createActor } from 'xstate';
 import { startableZooKeeper } from '../../e2e/servers/own-zookeeper.ts';
 import { startZooKeeper } from '../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../e2e/suite/needs.ts';
+import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { errors, type ErrorName } from '../zk/errors.ts';
 import { clientPresets, connect, type ZooKeeper } from './client.ts';
 import { labelOf, stories, type Setting, type Story } from './fixtures/recipe-stories.ts';
@@ -118,7 +119,7 @@ describe('on a real ZooKeeper', needs(startableZooKeeper), () => {
     }
   }
 
-  test.concurrent.for(rows)('%s: %s, number %i', async ([, label, nth, story], { expect }) => {
+  test.concurrent.for(sampleOf(rows, 20))('%s: %s, number %i', async ([, label, nth, story], { expect }) => {
     // The warning about watches names no path, so refusals.live.test.ts tests it.
     const lasting: ErrorName[] = label === 'setWatches' ? [] : ['Throttled', 'NoAuth'];
     const faults = [

@@ -1,5 +1,6 @@
 /** Every page for everybody: axe finds nothing, and nothing is wider than the page. */
 import { expect, test, type Page } from 'playwright/test';
+import { sampleOf } from '../suite/sampled.ts';
 import { detail, details, openRun, runs, view } from './page.ts';
 import { beatLinks, openBeat, playBeat } from './story-page.ts';
 import { violations } from './violations.ts';
@@ -23,7 +24,7 @@ async function expectUsable(page: Page, where: string): Promise<void> {
   expect((await beyond(page)).right, where).toBeLessThanOrEqual(0);
 }
 
-for (const [at, { width, height, colorScheme }] of looks.entries())
+for (const [at, { width, height, colorScheme }] of sampleOf(looks, 1).entries())
   test.describe(`${colorScheme}, ${width} px`, () => {
     test.use({ viewport: { width, height }, colorScheme, reducedMotion: 'reduce' });
 
@@ -54,7 +55,7 @@ for (const [at, { width, height, colorScheme }] of looks.entries())
     });
 
     // Lessons share their components. `every-lesson.spec.ts` measures the layout of each.
-    for (const id of ['two-holders', ['circuit-breaker', 'retry-storm'][at]])
+    for (const id of sampleOf(['two-holders', ['circuit-breaker', 'retry-storm'][at]], 1))
       test(`every beat of ${id}, before and after it has played`, async ({ page }) => {
         await openBeat(page, `${id}.html`);
         for (const link of await beatLinks(page).all()) {

@@ -1,5 +1,6 @@
 /** Every kind of beat, played with normal motion by mouse (also in Firefox), by finger on a small phone, and by keyboard. */
 import { expect, type Locator, type Page, test } from 'playwright/test';
+import { isSampled } from '../suite/sampled.ts';
 import { watchForTrouble } from './page.ts';
 import { atRest, beatHeading, button, reply, sentences, stageMs } from './story-page.ts';
 import { violations } from './violations.ts';
@@ -132,11 +133,14 @@ const readers = [
   { name: 'by keyboard, in the dark', input: keyboard, tag: [], options: { colorScheme: 'dark' } },
 ] as const;
 
-for (const { name, input, tag, options } of readers)
+for (const [at, { name, input, tag, options }] of readers.entries())
   test.describe(name, { tag }, () => {
     test.use(options);
 
-    for (const [kind, { link, play, leavesGoals }] of Object.entries(kinds))
+    // In a sample, the readers share the kinds between them.
+    const played = Object.entries(kinds).filter((_, index) => !isSampled || index % readers.length === at);
+
+    for (const [kind, { link, play, leavesGoals }] of played)
       test(`${kind} shows its result, and leads on`, async ({ page }) => {
         const trouble = watchForTrouble(page);
         await page.goto(link);

@@ -5,6 +5,7 @@
 import { expect, test, type Page, type ViewportSize } from 'playwright/test';
 import { lessons } from '../../lessons/index.ts';
 import { primers } from '../../lessons/primers.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import { defectsOn, illegibleText, readScreen } from './labels.ts';
 import { useOurFonts, watchForTrouble } from './page.ts';
 import { atRest, beatLinks, button, openBeat, playBeat } from './story-page.ts';
@@ -18,7 +19,7 @@ const mostBeats = (lesson: string) => (lesson === 'build-a-lock' ? 12 : 9);
 
 test.use({ viewport: laptop, reducedMotion: 'reduce' });
 
-for (const { id } of lessons)
+for (const { id } of sampleOf(lessons, 3))
   test(`${id} is short, in the reader’s hands, and legible in every beat`, async ({ page }) => {
     const { problems, measure } = await openStory(page, id);
     const { words } = await readScreen(page);
@@ -33,7 +34,7 @@ for (const { id } of lessons)
     expect(problems()).toEqual([]);
   });
 
-for (const { id } of primers)
+for (const { id } of sampleOf(primers, 1))
   test(`${id} is legible in every beat`, async ({ page }) => {
     const { problems, measure } = await openStory(page, id);
     await inEachBeat(page, () =>

@@ -14,6 +14,7 @@ import type { ResolvedRun } from '../../core/embedding/fence/resolved-run.ts';
 import { resolveRun, type StaticView, staticView } from '../../core/node/views/index.ts';
 import type { EndingInput } from '../../core/pictures/views/ending.ts';
 import { lessons } from '../../lessons/index.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import { defectsOn, readDrawings } from './labels.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -98,9 +99,10 @@ test('the fences of the README and the manual have clear labels', async ({ page 
 });
 
 const fixture = readFileSync(join(root, 'core/authoring/language/fixtures/texts.json'), 'utf8');
-const examples = (JSON.parse(fixture) as { text: string; diagnostics?: unknown }[]).filter(
+const runnable = (JSON.parse(fixture) as { text: string; diagnostics?: unknown }[]).filter(
   ({ diagnostics }) => !diagnostics,
 );
+const examples = sampleOf(runnable, 10);
 const textsPerTest = 35;
 
 for (let from = 0; from < examples.length; from += textsPerTest)
@@ -117,7 +119,7 @@ async function endingSample(id: string): Promise<Sample> {
   return { name: 'ending', markupAt: () => both.join('') };
 }
 
-for (const { id } of lessons)
+for (const { id } of sampleOf(lessons, 3))
   test(`the lesson ${id} has clear labels in every view, and at every step of its stage`, async ({ page }) => {
     const run = resolveRun({ lesson: id });
     const stage = staticView(run, { view: 'stage' });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'playwright/test';
 import { lessons } from '../../lessons/index.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
 
@@ -75,7 +76,7 @@ for (const [width, colorScheme] of [
     test.slow();
     await page.setViewportSize({ width, height: 740 });
     await page.emulateMedia({ colorScheme });
-    for (const file of built('manual')) {
+    for (const file of sampleOf(built('manual'), 4)) {
       await page.goto(file);
       await page.evaluate(() => document.querySelector('details')?.setAttribute('open', ''));
       expect(await violations(page), file).toEqual([]);

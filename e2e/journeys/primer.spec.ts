@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from 'playwright/test';
+import { sampleOf } from '../suite/sampled.ts';
 import { readScreen } from './labels.ts';
 import { watchForTrouble } from './page.ts';
 import { atRest, button, expectPlayer, reply } from './story-page.ts';
@@ -131,7 +132,7 @@ test.describe('with normal motion', () => {
 test.describe('with reduced motion, on a touch screen', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' }, hasTouch: true });
 
-  for (const [index, id] of primers.entries())
+  for (const [index, id] of sampleOf(primers, 1).entries())
     test(`${id} opens simply, and a clicker gets through beats that fit a phone and pass axe`, async ({ page }) => {
       const trouble = watchForTrouble(page);
       await page.emulateMedia({ colorScheme: index % 2 ? 'dark' : 'light' });

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
+import { sampleOf } from '../suite/sampled.ts';
 import { openRun } from './page.ts';
 
 type Saving = Window & { saved?: { name: string; text: string } };
@@ -23,7 +24,7 @@ async function keepDownloads(page: Page): Promise<void> {
   });
 }
 
-for (const variant of ['burst', 'rate-limited', 'lock', 'semaphore'])
+for (const variant of sampleOf(['burst', 'rate-limited', 'lock', 'semaphore'], 1))
   test(
     `the same seed gives the same bytes in Node and in this browser: ${variant}`,
     { tag: '@engines' },

@@ -11,6 +11,7 @@ import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { headerOf } from '../../lessons/kit/run.ts';
 import { runJob } from '../../web/run/run-job.ts';
 import releasedBeats from '../fixtures/kept/e1badc11/beats.json' with { type: 'json' };
+import { sampleOf } from '../suite/sampled.ts';
 import { nowMs, useOurFonts, view } from './page.ts';
 import { findFont, inDejaVu } from '../servers/find-font.ts';
 import { reasonToSkip } from '../suite/needs.ts';
@@ -54,7 +55,7 @@ for (const [look, use] of Object.entries(looks))
   test.describe(look, () => {
     test.use(use);
 
-    for (const lesson of look === 'light' ? lessons : oneOfEach)
+    for (const lesson of sampleOf(look === 'light' ? lessons : oneOfEach, 2))
       test(`${lesson.id} at its decisive event`, async ({ page, browser }, info) => {
         const { atMs } = decisiveOf(lesson);
         await page.goto(`explore.html#/${lesson.id}/${lesson.variants[0]!.id}?v=1&at=${atMs}`);

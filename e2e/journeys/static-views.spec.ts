@@ -15,6 +15,7 @@ import { diagramOf } from '../../core/node/own-machine/diagram.ts';
 import { sourceLabels } from '../../core/node/own-machine/source-labels.ts';
 import { mermaidOf, resolveRun, type StaticView, staticView } from '../../core/node/views/index.ts';
 import { lessons } from '../../lessons/index.ts';
+import { sampleOf } from '../suite/sampled.ts';
 
 declare const mermaid: {
   parse(text: string): Promise<{ diagramType: string }>;
@@ -48,7 +49,7 @@ function clippedTexts(page: Page, views: readonly StaticView[]): Promise<string[
 
 test('every lesson has views of a constant size, and a sequence diagram that Mermaid parses', async ({ page }) => {
   await loadMermaid(page);
-  for (const { id } of lessons) {
+  for (const { id } of sampleOf(lessons, 4)) {
     const run = resolveRun({ lesson: id });
     const names = ['stage', 'messages', ...(run.stage().machines?.length ? ['statechart'] : [])];
     const views = names.map((view) => staticView(run, { view }));

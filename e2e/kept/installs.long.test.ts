@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
+import { sampleOf } from '../suite/sampled.ts';
 import manifest from '../../package.json' with { type: 'json' };
 
 const root = join(import.meta.dirname, '../..');
@@ -41,7 +42,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, '.yarnrc'), `registry "${registry}"\ndisable-self-update-check true\n`);
 });
 
-describe.each(Object.entries(installers))('%s', (name, install) => {
+describe.each(sampleOf(Object.entries(installers), 2))('%s', (name, install) => {
   const isYarn4 = name === 'Yarn 4';
   const node = isYarn4 ? [...yarn4, 'node'] : [process.execPath];
   const zootrope = isYarn4 ? [...yarn4, 'zootrope'] : ['node_modules/.bin/zootrope'];

@@ -6,6 +6,7 @@ import { readFence } from '../../core/embedding/fence/read-spec.ts';
 import type { ResolvedRun } from '../../core/embedding/fence/resolved-run.ts';
 import { resolveRun, type StaticView, staticView } from '../../core/node/views/index.ts';
 import { lessons } from '../../lessons/index.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import { expectPinnedHashes, type PictureSeries, type PinnedPicture } from './pin.ts';
 
 /** The opening stop and one halfway, in both sizes. */
@@ -25,7 +26,7 @@ function everyView(name: string, run: ResolvedRun): PictureSeries[] {
   return views.map((view) => [`${name} ${view}`, picturesOf(staticView(run, { view }))]);
 }
 
-test.each(lessons.map(({ id }) => id))('embedded %s looks as pinned', async (id) => {
+test.each(sampleOf(lessons, 6).map(({ id }) => id))('embedded %s looks as pinned', async (id) => {
   await expectPinnedHashes(`embeds/${id}`, everyView(id, resolveRun({ lesson: id })));
 });
 

@@ -5,10 +5,11 @@ import { lessonIdOf } from '../../lessons/kit/exercise/setting.ts';
 import { exerciseTake } from '../../lessons/kit/exercise/take.ts';
 import { firstAttack } from '../../lessons/kit/fixtures/first-attack.ts';
 import { storyScene } from '../../lessons/kit/stage.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import { expectPinnedHashes, type PictureSeries } from './pin.ts';
 import { playedPictures } from './stage-pictures.ts';
 
-test.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
+test.each(sampleOf(exercises, 3).map((exercise) => [exercise.id, exercise] as const))(
   'exercise %s looks as pinned',
   async (id, exercise) => {
     const scene = storyScene(lessons.find((lesson) => lesson.id === lessonIdOf(id))!);

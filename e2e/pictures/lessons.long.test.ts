@@ -13,6 +13,7 @@ import { type Take, takeOf } from '../../lessons/kit/source/finished/take.ts';
 import { storyOf } from '../../lessons/kit/story/story-of.ts';
 import type { Beat, EndRun } from '../../lessons/kit/story/story.ts';
 import { storyMoves } from '../../web/build/charts/story-moves.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import { expectPinnedHashes, expectPinnedSvg, type PictureSeries } from './pin.ts';
 import { desktop, playedPictures, positionOf, stagePicture } from './stage-pictures.ts';
 import { type BeatTake, chartProblems, stageProblems } from './story-problems.ts';
@@ -50,26 +51,29 @@ function endingSeries(lesson: Lesson, simulate: StorySimulator): PictureSeries {
   return ['embedded ending', files.map((file) => ({ content: file, svg: () => file }))];
 }
 
-test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('lesson %s looks as pinned', async (id, lesson) => {
-  const services = {
-    ...meansFor(lesson),
-    simulate: memoize(meansFor(lesson).simulate),
-    code: read(lesson, 'lesson.ts'),
-  };
-  const { beats } = storyOf(lesson, read(lesson, 'story.md'), services);
-  const takes = [...beatTakes(lesson, beats, services.simulate)];
-  expect.soft(takes.flatMap(stageProblems)).toEqual([]);
-  expect.soft(chartProblems(lesson, takes, storyMoves(lesson, beats, services.simulate))).toEqual([]);
-  const { runs } = beats.find((beat) => beat.kind === 'end')!;
-  expect(runs).not.toEqual([]);
-  for (const [index, { script }] of runs.entries()) {
-    const { stage, until } = takeOf(lesson, script, {}, services.simulate);
-    const name = `lessons/${id}.${index === 0 ? 'broken' : 'fixed'}`;
-    await expectPinnedSvg(name, stagePicture(stage, desktop, positionOf(stage, until)));
-  }
-  await expectPinnedHashes(`lessons/${id}`, [
-    ...takes.map(beatSeries),
-    ...recordedSeries(lesson, runs),
-    endingSeries(lesson, services.simulate),
-  ]);
-});
+test.each(sampleOf(lessons, 6).map((lesson) => [lesson.id, lesson] as const))(
+  'lesson %s looks as pinned',
+  async (id, lesson) => {
+    const services = {
+      ...meansFor(lesson),
+      simulate: memoize(meansFor(lesson).simulate),
+      code: read(lesson, 'lesson.ts'),
+    };
+    const { beats } = storyOf(lesson, read(lesson, 'story.md'), services);
+    const takes = [...beatTakes(lesson, beats, services.simulate)];
+    expect.soft(takes.flatMap(stageProblems)).toEqual([]);
+    expect.soft(chartProblems(lesson, takes, storyMoves(lesson, beats, services.simulate))).toEqual([]);
+    const { runs } = beats.find((beat) => beat.kind === 'end')!;
+    expect(runs).not.toEqual([]);
+    for (const [index, { script }] of runs.entries()) {
+      const { stage, until } = takeOf(lesson, script, {}, services.simulate);
+      const name = `lessons/${id}.${index === 0 ? 'broken' : 'fixed'}`;
+      await expectPinnedSvg(name, stagePicture(stage, desktop, positionOf(stage, until)));
+    }
+    await expectPinnedHashes(`lessons/${id}`, [
+      ...takes.map(beatSeries),
+      ...recordedSeries(lesson, runs),
+      endingSeries(lesson, services.simulate),
+    ]);
+  },
+);

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
-const scripts = ['e2e/run.js', 'e2e/scripts'];
+const scripts = ['e2e/run.js', 'e2e/scripts', 'e2e/suite/sampled.ts'];
 
 test('in a copy of the repository, a new lesson with the guide’s edits passes its tests, and none of it is frozen', async () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-lesson-')));
@@ -15,8 +15,10 @@ test('in a copy of the repository, a new lesson with the guide’s edits passes 
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
 
+  // A sample of the lessons would leave out the new one.
+  const env = { ...process.env, ZOOTROPE_SUITE: undefined };
   const run = (...command: string[]) =>
-    promisify(execFile)(process.execPath, ['e2e/run.js', ...command], { cwd: copy });
+    promisify(execFile)(process.execPath, ['e2e/run.js', ...command], { cwd: copy, env });
   const read = (file: string) => readFileSync(join(copy, file), 'utf8');
   const edit = (file: string, before: string, added: string) =>
     writeFileSync(join(copy, file), read(file).replace(before, `${added}\n${before}`));

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { presets, type Preset } from '../../core/machines/lock-service/presets.ts';
 import { inTime } from '../servers/in-time.ts';
 import { needs } from '../suite/needs.ts';
-import { cases, presetOf } from './cases.ts';
+import { sampleOf } from '../suite/sampled.ts';
+import { cases, presetOf, type Case } from './cases.ts';
 import { agreementOf } from './compare.ts';
 import { findTools } from './find-tools.ts';
 import { runRealTrials, type RealRun } from './real-trials.ts';
@@ -22,7 +23,7 @@ function expectNone(runs: RealRun[]): void {
 }
 
 test('real servers and clients do what the presets do, within a second', { ...needs(tools), timeout }, async () => {
-  let open = cases;
+  let open: readonly Case[] = sampleOf(cases, 6);
   await inTime(
     async () => {
       const runs = await runRealTrials(open, tools.found!);

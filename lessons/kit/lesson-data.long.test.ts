@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 import type { Knobs } from '../../core/trace/record.ts';
+import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { faultTargets, type Model } from './model.ts';
 import { lessons } from '../index.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
@@ -20,7 +21,7 @@ function textOf(scenario: Scenario): string {
   );
 }
 
-describe.each(editions)('$id', (lesson) => {
+describe.each(sampleOf(editions, 10))('$id', (lesson) => {
   let data: LessonData;
   beforeAll(() => {
     data = dataOf(lesson);

@@ -4,6 +4,7 @@ import { listingsOf } from '../../core/pictures/stage/code-box.ts';
 import { misfits } from '../../core/pictures/stage/fixtures/code-problems.ts';
 import { findPython } from '../../e2e/servers/find-program.ts';
 import { needs } from '../../e2e/suite/needs.ts';
+import { sampleOf } from '../../e2e/suite/sampled.ts';
 import breakerLesson from '../circuit-breaker/lesson.ts';
 import { lessons } from '../index.ts';
 import { primers } from '../primers.ts';
@@ -21,13 +22,17 @@ async function differencesIn(replays: readonly Replay[]): Promise<string[]> {
   return (await runReplays(replays)).filter((difference) => difference !== undefined).slice(0, 3);
 }
 
-test.each(lessons)('$id: its listings fit, show each fix, and do what their machines do', python, async (lesson) => {
-  const story = openStory(lesson);
-  const runs = runsOf(lesson, story, seeds).map((trace) => stagedRun(lesson, trace));
-  expect.soft([...new Set(runs.flatMap(listingsOf).flatMap(misfits))]).toEqual([]);
-  expect.soft(optionsWithoutDiff(lesson, story), 'these options change no line').toEqual([]);
-  expect(await differencesIn(runs.flatMap(replaysIn))).toEqual([]);
-});
+test.each(sampleOf(lessons, 6))(
+  '$id: its listings fit, show each fix, and do what their machines do',
+  python,
+  async (lesson) => {
+    const story = openStory(lesson);
+    const runs = runsOf(lesson, story, seeds).map((trace) => stagedRun(lesson, trace));
+    expect.soft([...new Set(runs.flatMap(listingsOf).flatMap(misfits))]).toEqual([]);
+    expect.soft(optionsWithoutDiff(lesson, story), 'these options change no line').toEqual([]);
+    expect(await differencesIn(runs.flatMap(replaysIn))).toEqual([]);
+  },
+);
 
 test.each(primers)('$id: the code of its beats does what their machines do', python, async (primer) => {
   expect(await differencesIn(primerReplays(primer, 2 * seeds))).toEqual([]);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { divergenceOf } from '../../core/pictures/frame/branches/divergence.ts';
 import type { Flight } from '../../core/pictures/frame/views/messages.ts';
 import { indexWithMoments, type NarratedIndex } from '../../core/pictures/frame/narration/moments.ts';
+import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
 import { draw, play } from '../../lessons/kit/run.ts';
@@ -32,34 +33,37 @@ const variants = lessons.flatMap((lesson) =>
 );
 
 /** What is drawn of an instant may not depend on what comes later: a branch looks like its parent up to the fork. */
-test.each(variants)('$name/$variant and its branches look alike up to the decision', ({ lesson, variant }) => {
-  const run = indexOf(lesson, variant, []);
-  const last = run.endMs;
-  const calls = run.flights.all.filter(({ background, lost }) => !background && !lost);
-  const message = calls[calls.length >> 1];
-  const who = run.cast.callers[0] ?? '';
-  const atMs = Math.round(0.4 * last);
-  // A message is drawn on its way to where it will arrive: one that is under way may be drawn otherwise from its start.
-  const underWay = run.flights.all.filter(({ sentMs, endMs }) => sentMs < atMs && (endMs ?? 0) >= atMs);
-  const sinceMs = Math.min(atMs, ...underWay.map(({ sentMs }) => sentMs));
-  const decisions: [string, number][] = [
-    [`pause:${who}@${atMs}-${atMs + 9000}`, sinceMs],
-    [`kill:${who}@${atMs}`, sinceMs],
-    ...(run.cast.others.includes('server-1')
-      ? [[`kill:server-1@${atMs}-${atMs + 9000}`, sinceMs] as [string, number]]
-      : []),
-    // Of a call behind a breaker it is told at once whether it will ever come back.
-    ...(message && !run.cast.others.includes('breaker')
-      ? ([
-          [`drop:${message.seq}`, sinceOnItsConnection(run, message)],
-          [`delay:${message.seq}+700`, message.sentMs],
-        ] as [string, number][])
-      : []),
-  ];
-  for (const [decision, fromMs] of decisions) {
-    const parted = divergenceOf(indexOf(lesson, variant, [decision]), run);
-    const early =
-      parted !== undefined && parted.atMs < fromMs ? `${decision} shows at ${parted.atMs}: ${parted.sentence}` : null;
-    expect(early).toBeNull();
-  }
-});
+test.each(sampleOf(variants, 24))(
+  '$name/$variant and its branches look alike up to the decision',
+  ({ lesson, variant }) => {
+    const run = indexOf(lesson, variant, []);
+    const last = run.endMs;
+    const calls = run.flights.all.filter(({ background, lost }) => !background && !lost);
+    const message = calls[calls.length >> 1];
+    const who = run.cast.callers[0] ?? '';
+    const atMs = Math.round(0.4 * last);
+    // A message is drawn on its way to where it will arrive: one that is under way may be drawn otherwise from its start.
+    const underWay = run.flights.all.filter(({ sentMs, endMs }) => sentMs < atMs && (endMs ?? 0) >= atMs);
+    const sinceMs = Math.min(atMs, ...underWay.map(({ sentMs }) => sentMs));
+    const decisions: [string, number][] = [
+      [`pause:${who}@${atMs}-${atMs + 9000}`, sinceMs],
+      [`kill:${who}@${atMs}`, sinceMs],
+      ...(run.cast.others.includes('server-1')
+        ? [[`kill:server-1@${atMs}-${atMs + 9000}`, sinceMs] as [string, number]]
+        : []),
+      // Of a call behind a breaker it is told at once whether it will ever come back.
+      ...(message && !run.cast.others.includes('breaker')
+        ? ([
+            [`drop:${message.seq}`, sinceOnItsConnection(run, message)],
+            [`delay:${message.seq}+700`, message.sentMs],
+          ] as [string, number][])
+        : []),
+    ];
+    for (const [decision, fromMs] of decisions) {
+      const parted = divergenceOf(indexOf(lesson, variant, [decision]), run);
+      const early =
+        parted !== undefined && parted.atMs < fromMs ? `${decision} shows at ${parted.atMs}: ${parted.sentence}` : null;
+      expect(early).toBeNull();
+    }
+  },
+);

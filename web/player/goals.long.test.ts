@@ -1,6 +1,7 @@
 /** Plays every lesson's goals as readers do, without a browser. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { lessons } from '../../lessons/index.ts';
 import { meansFor } from '../../lessons/kit/fixtures/means.ts';
 import { draggedValue, shownTries } from '../../lessons/kit/source/finished/pick.ts';
@@ -22,7 +23,7 @@ async function followGoals(reader: BeatReader, { script }: StagedBeat): Promise<
     }
 }
 
-test.each(lessons.map((lesson) => [lesson.id, lesson] as const))(
+test.each(sampleOf(lessons, 6).map((lesson) => [lesson.id, lesson] as const))(
   '%s: each beat opens neutral, its goals are met in any order of options, and its link keeps the run',
   async (id, lesson) => {
     const means = meansFor(lesson);

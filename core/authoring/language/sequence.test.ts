@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { paintOf } from '../../pictures/frame/figure/paint.ts';
 import { excerptOf, mostRows } from '../../pictures/frame/sequence/excerpt.ts';
 import { defectsOf } from '../../pictures/frame/sequence/fixtures/defects.ts';
@@ -383,30 +384,28 @@ const examples: { text: string; diagnostics?: unknown }[] = JSON.parse(
   readFileSync(new URL('fixtures/texts.json', import.meta.url), 'utf8'),
 );
 
-test.for(examples.filter(({ diagnostics }) => !diagnostics))(
-  'example text %# has a well-formed diagram',
-  { tags: 'long' },
-  async ({ text }) => {
-    const diagram = await diagramOf(text);
-    const { rows, loops, periods, outcome } = diagram;
-    const backwards = rows.filter(({ atMs }, index) => atMs < (rows[index - 1]?.atMs ?? 0));
-    expect.soft(backwards, text).toEqual([]);
-    const crossing = loops.filter((a) => loops.some((b) => a.first < b.first && b.first <= a.last && a.last < b.last));
-    expect.soft(crossing, text).toEqual([]);
-    expect
-      .soft(
-        periods.filter(({ from, to }) => !(from >= -0.5 && from < to && to < rows.length)),
-        text,
-      )
-      .toEqual([]);
-    expect.soft(transcriptOf(diagram).join('\n'), text).not.toMatch(/undefined|NaN|Infinity/);
-    for (const width of [308, 600]) expect.soft(defectsOf(excerptOf(diagram, 0), width), text).toEqual([]);
-    const isMarked = rows.some(({ look }) => look === 'harm');
-    if (outcome!.look === 'harm') expect.soft(outcome!.text, text).not.toContain('gets its answer');
-    expect.soft(isMarked, text).toBe(outcome!.look === 'harm');
-    expect.soft(JSON.stringify(sequenceDrawings(excerptOf(diagram, 0))('narrow').shapes), text).not.toMatch(/null|NaN/);
-  },
-);
+const runnable = examples.filter(({ diagnostics }) => !diagnostics);
+
+test.for(sampleOf(runnable, 15))('example text %# has a well-formed diagram', { tags: 'long' }, async ({ text }) => {
+  const diagram = await diagramOf(text);
+  const { rows, loops, periods, outcome } = diagram;
+  const backwards = rows.filter(({ atMs }, index) => atMs < (rows[index - 1]?.atMs ?? 0));
+  expect.soft(backwards, text).toEqual([]);
+  const crossing = loops.filter((a) => loops.some((b) => a.first < b.first && b.first <= a.last && a.last < b.last));
+  expect.soft(crossing, text).toEqual([]);
+  expect
+    .soft(
+      periods.filter(({ from, to }) => !(from >= -0.5 && from < to && to < rows.length)),
+      text,
+    )
+    .toEqual([]);
+  expect.soft(transcriptOf(diagram).join('\n'), text).not.toMatch(/undefined|NaN|Infinity/);
+  for (const width of [308, 600]) expect.soft(defectsOf(excerptOf(diagram, 0), width), text).toEqual([]);
+  const isMarked = rows.some(({ look }) => look === 'harm');
+  if (outcome!.look === 'harm') expect.soft(outcome!.text, text).not.toContain('gets its answer');
+  expect.soft(isMarked, text).toBe(outcome!.look === 'harm');
+  expect.soft(JSON.stringify(sequenceDrawings(excerptOf(diagram, 0))('narrow').shapes), text).not.toMatch(/null|NaN/);
+});
 
 test('`show` ends the diagram, and keeps its outcome', async () => {
   const whole = await diagramOf(pause);

@@ -6,6 +6,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exercises } from '../../../lessons/exercises.ts';
 import { firstSettings } from '../../../lessons/kit/exercise/play.ts';
 import type { ProgramSource } from '../../trace/record.ts';
@@ -31,8 +32,10 @@ function runOnEnsemble(id: string, { code, store }: ProgramSource, ...options: s
   return zootrope('exercise', id, ...files, '--on', zookeeper!, ...options);
 }
 
+const onZooKeeper = exercises.filter((exercise) => firstSettings(exercise).zk);
+
 describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
-  test.concurrent.for(exercises.filter((exercise) => firstSettings(exercise).zk))(
+  test.concurrent.for(sampleOf(onZooKeeper, 2))(
     'the reference solution of $id holds, and its trace replays',
     async ({ id, edits }, context) => {
       const trace = join(folder, `${id}.ndjson`);

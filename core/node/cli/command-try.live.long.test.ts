@@ -8,6 +8,7 @@ import { findJUnit } from '../../../e2e/junit/find-junit.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { briefJvm } from '../../../e2e/servers/java.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
+import { isSampled } from '../../../e2e/suite/sampled.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 const kazoo = findKazooPython();
@@ -42,7 +43,8 @@ describe.concurrent('a pause breaks the job that writes without its lock, and no
     isToldApart([kazoo.found!.python, 'docs/examples/python/report_job.py', '{hosts}'], context),
   );
 
-  test('with Curator', { ...needs(jars), timeout }, async (context) => {
+  // CI still runs this job, in e2e/junit.
+  test.skipIf(isSampled)('with Curator', { ...needs(jars), timeout }, async (context) => {
     const folder = mkdtempSync(join(tmpdir(), 'zootrope-job-'));
     const compile = [
       ...briefJvm.map((option) => `-J${option}`),

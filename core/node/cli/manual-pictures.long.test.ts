@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { designSequence } from '../../authoring/design/diagram/design-sequence.ts';
 import { designOf } from '../../authoring/design/fixtures/design-of.ts';
 import { searchOf } from '../../authoring/design/fixtures/search-of.ts';
@@ -24,7 +25,7 @@ function patched(source: string, diff: string): string {
   }, source);
 }
 
-test.each(files)('%s passes as written, breaks as drawn, and survives with its fix', async (file) => {
+test.each(sampleOf(files, 3))('%s passes as written, breaks as drawn, and survives with its fix', async (file) => {
   const source = readFileSync(join(docs, 'examples/designs', file), 'utf8');
   const section = sections.find((text) => text.includes(`(examples/designs/${file})`)) ?? '';
   const { findings, warnings } = await designOf(source);

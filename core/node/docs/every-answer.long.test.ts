@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { fencesIn } from './fences.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
@@ -17,7 +18,7 @@ const inDocs = readdirSync(docs)
   .filter(({ text }) => text.trim() !== '');
 
 /** What is true in one run and not in another teaches nobody anything. */
-test.each([...exampleTexts, ...inDocs])('$name: $text', ({ text }) => {
+test.each(sampleOf([...exampleTexts, ...inDocs], 6))('$name: $text', ({ text }) => {
   const seeds = 20;
   const { played, expected, idle } = prove(text, { seeds });
   expect([played.diagnostics, idle]).toEqual([[], []]);

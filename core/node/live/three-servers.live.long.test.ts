@@ -4,6 +4,7 @@ import { inTime } from '../../../e2e/servers/in-time.ts';
 import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { lessons } from '../../../lessons/index.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import type { verdicts } from '../../../lessons/kit/run.ts';
@@ -48,13 +49,14 @@ const notGranted = ['session/raised-limit', 'session/dead-and-listed'];
 /** They need a ZooKeeper that takes 100 ms for a request. */
 const notSlowEnough = ['kazoo-retry/overloaded', 'kazoo-retry/backs-off'];
 
-const runs = lessons
+const allRuns = lessons
   .filter((lesson: Model) => lesson.vantage === 'client')
   .flatMap((lesson: Model) => lesson.variants.map((variant) => ({ id: `${lesson.id}/${variant.id}`, lesson, variant })))
   .filter(({ id }) => !tooLong.includes(id) && !notGranted.includes(id) && !notSlowEnough.includes(id));
 
 /** The runs mostly wait. Many more at a time would delay each other whenever they start together. */
 const atOnce = 16;
+const runs = sampleOf(allRuns, atOnce);
 
 /** However late anything comes. When a failure occurs, and how long something takes, is up to the machine and to timing. */
 const always = ['catches-up', 'billed-once', 'own-entry', 'tokens-grow', 'no-late-write', 'no-old-order', 'one-wakes'];

@@ -9,13 +9,14 @@ import { javaZooKeeper, startableZooKeeper } from '../../../e2e/servers/own-zook
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { startZooKeeper, type RunningZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { converse } from './fixtures/converse.ts';
 import { dialSimulated } from './fixtures/dial-simulated.ts';
 import { dialTcp } from './fixtures/dial-tcp.ts';
 import { faultyConversation, shortTimeoutMs } from './fixtures/faulty-conversation.ts';
 import { randomConversation } from './fixtures/random-conversation.ts';
 
-const { CONVERSATIONS: count = '15', FIRST_SEED: first = '1' } = process.env;
+const { CONVERSATIONS: count = sampled(15), FIRST_SEED: first = '1' } = process.env;
 const seeds = Array.from({ length: Number(count) }, (_, at) => Number(first) + at);
 /** A look in the middle of a conversation would be a write that nobody has asked for. */
 const properties = { 'znode.container.checkIntervalMs': 86_400_000 };

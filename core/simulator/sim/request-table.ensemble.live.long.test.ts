@@ -10,6 +10,7 @@ import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { announce } from '../../../e2e/servers/finding.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import type { Conversation, Step } from './fixtures/conversation.ts';
 import { converse } from './fixtures/converse.ts';
 import { dialTcp } from './fixtures/dial-tcp.ts';
@@ -55,7 +56,7 @@ describe.each(['leader', 'follower'] as const)('the %s of three servers', needs(
     }
   }
 
-  test.each(forEnsembles)('$title', async (conversation) => {
+  test.each(sampleOf(forEnsembles, 12))('$title', async (conversation) => {
     const steps = await put(conversation);
     if (isDeepStrictEqual(steps, conversation.steps)) return;
     // Rarely, a server of three answers by what it had before the last change. If it does so again, it is another answer.

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { indexTrace } from '../../../core/pictures/frame/trace-index.ts';
 import { replay } from '../../../core/kernel/replay.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { lessons } from '../../index.ts';
 import type { Model } from '../../kit/model.ts';
 import { choose } from '../../kit/choose.ts';
@@ -27,7 +28,7 @@ test('no knob has numbers that stand for words: those are choices', () => {
   expect(labels.filter((label) => /\(\d\)/.test(label))).toEqual([]);
 });
 
-describe.each(everyVariant)('%s, %s', (_set, variant, set) => {
+describe.each(sampleOf(everyVariant, 15))('%s, %s', (_set, variant, set) => {
   test.each([7, 1])('under seed %i runs to its end, and replays to the byte', (seed) => {
     const choices = choose(set, { variant, seed: String(seed) });
     const trace = play(set, choices);

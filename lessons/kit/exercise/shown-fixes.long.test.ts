@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';
 import { shownSource } from '../fixtures/listings/shown-source.ts';
@@ -29,7 +30,7 @@ const shown: Record<string, [fix: string, ...others: string[]]> = {
   'two-holders': ['corrected', 'long-session', 'careful'],
 };
 
-test.each(exercises)('$id: the fix that the story shows holds when it is typed in', async (exercise) => {
+test.each(sampleOf(exercises, 3))('$id: the fix that the story shows holds when it is typed in', async (exercise) => {
   const lesson = lessons.find(({ id }) => id === lessonIdOf(exercise.id))!;
   for (const [index, variant] of shown[exercise.id]!.entries()) {
     const { verdict, text } = judgeProgram(await openNodeSandbox(), exercise, shownSource(lesson, variant)).verdict;

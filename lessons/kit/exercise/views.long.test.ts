@@ -3,6 +3,7 @@ import { shapesOf } from '../../../core/pictures/frame/figure/layout.ts';
 import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
 import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
 import { harmProblems } from '../../../core/pictures/stage/fixtures/harm-problems.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exercises } from '../../exercises.ts';
 import { firstAttack } from '../fixtures/first-attack.ts';
 import { exerciseHarms } from './harm.ts';
@@ -11,7 +12,7 @@ import { exerciseFigure } from './views.ts';
 
 const phone = { width: 340, height: 400 };
 
-describe.each(exercises)('$id', (exercise) => {
+describe.each(sampleOf(exercises, 3))('$id', (exercise) => {
   const sources = [
     { label: 'the start', source: exercise.start },
     ...exercise.edits,

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isEvidence } from '../../../core/analysis/facts/steps.ts';
 import type { FaultDecision } from '../../../core/simulator/scenario/decision.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { lessons } from '../../index.ts';
 import { variantOf, type Model } from '../model.ts';
 import { choicesOf, draw, play } from '../run.ts';
@@ -27,7 +28,7 @@ const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>
   lesson.earlier ? [lesson, lesson.earlier] : [lesson],
 );
 
-test.each(editions)('every variant of $id says what happened, also from the evidence alone', (lesson) => {
+test.each(sampleOf(editions, 10))('every variant of $id says what happened, also from the evidence alone', (lesson) => {
   const story = isLesson(lesson) ? lesson.story : undefined;
   for (const { id } of lesson.variants) {
     const { trace, says, parts, isHarmed, facts, said, harms } = ran(lesson, id, story?.small);

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Finding } from '../../../core/analysis/check/verdict.ts';
 import type { Trace } from '../../../core/trace/record.ts';
+import { isSampled, sampleOf } from '../../../e2e/suite/sampled.ts';
 import { findLesson } from '../choose.ts';
 import { shipsOnce } from '../../idempotency/checks.ts';
 import { lessons } from '../../index.ts';
@@ -70,7 +71,8 @@ function rowsOf(id: string): Row[] {
 
 const countOf = ({ runs }: Row, wanted: RunGrade) => runs.filter(({ outcome }) => outcome === wanted).length;
 
-const scored = lessons.filter(({ story }) => Object.keys(story.danger).length > 0).map(({ id }) => id);
+const allScored = lessons.filter(({ story }) => Object.keys(story.danger).length > 0).map(({ id }) => id);
+const scored = sampleOf(allScored, 4);
 const grades: readonly RunGrade[] = ['well', 'late', 'harm'];
 
 test.each(scored)('%s: the scores are those in its scores.txt', async (id) => {
@@ -97,11 +99,11 @@ test.each(scored)(
   },
 );
 
-test.each(['leader-election', 'stale-read'])('%s: the goal can judge every run', (id) => {
+test.each(sampleOf(['leader-election', 'stale-read'], 1))('%s: the goal can judge every run', (id) => {
   expect(rowsOf(id).filter(({ unknown }) => unknown > 0)).toEqual([]);
 });
 
-describe('what remedies cost', () => {
+describe.skipIf(isSampled)('what remedies cost', () => {
   const medianCostOf = ({ costs }: Row) => costs[25]!;
 
   test('idempotency: the bank’s key alone ships again in all fifty runs, and together with a claim in none', () => {

@@ -1,8 +1,9 @@
 /** Lessons on locks, leases and leaders. search.long.test.ts has the others, so that two workers can share the work. */
 import { expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { missedBySearch } from '../fixtures/blind-runs.ts';
 
-test.each([
+const subjects = [
   'two-holders',
   'two-holders/careful',
   'two-holders/corrected',
@@ -18,6 +19,8 @@ test.each([
   'lease/corrected',
   'lease/margin',
   'timing-not-load',
-])('2,000 blind runs of %s find nothing smaller than the search', (what) => {
+];
+
+test.each(sampleOf(subjects, 2))('2,000 blind runs of %s find nothing smaller than the search', (what) => {
   expect(missedBySearch(what)).toEqual([]);
 });

@@ -1,8 +1,9 @@
 /** search-locks.long.test.ts has the lessons on locks, leases and leaders. */
 import { expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { missedBySearch } from '../fixtures/blind-runs.ts';
 
-test.each([
+const subjects = [
   'session',
   'registration',
   'lost-watch',
@@ -17,6 +18,8 @@ test.each([
   'clocks',
   'clocks/counter',
   'latency-aware-cache',
-])('2,000 blind runs of %s find nothing smaller than the search', (what) => {
+];
+
+test.each(sampleOf(subjects, 2))('2,000 blind runs of %s find nothing smaller than the search', (what) => {
   expect(missedBySearch(what)).toEqual([]);
 });

@@ -21,6 +21,7 @@ import { stepProblems } from '../../../core/pictures/stage/fixtures/step-problem
 import { stageOf } from '../../../core/pictures/stage/stage-of.ts';
 import { readTrace } from '../../../core/trace/ndjson.ts';
 import type { Trace } from '../../../core/trace/record.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exampleTexts } from '../../extras/example-texts.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import { lessons } from '../../index.ts';
@@ -92,7 +93,9 @@ function repeatsOf(index: number, { records }: Trace): { seeds: number; faults: 
   return { seeds: fullSweep.seeds - 1, faults: faultsBefore(index + 1) - faultsBefore(index) };
 }
 
-test.each(variants.map(({ name }, index) => [name, index] as const))('%s', (name, index) => {
+const rows = variants.map(({ name }, index) => [name, index] as const);
+
+test.each(sampleOf(rows, 100))('%s', (name, index) => {
   const { model, choices } = variants[index]!;
   const trace = play(model, choices);
   const problems = problemsIn(model, trace);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { formatDecision } from '../../../../core/simulator/scenario/decision.ts';
 import { streams } from '../../../../core/simulator/sim/server/streams.ts';
+import { sampleOf } from '../../../../e2e/suite/sampled.ts';
 import retries from '../../../how-retries-work/primer.ts';
 import { primerModels } from '../../../primer-models.ts';
 import { primers } from '../../../primers.ts';
@@ -12,7 +13,7 @@ import { playAtRandom, playGoals } from './show-me.ts';
 
 const beats = primers.flatMap((primer) => beatsOf(primer).map((beat) => [primer.id, beat.id, primer] as const));
 
-describe.each(beats)('%s/%s', (_, id, primer) => {
+describe.each(sampleOf(beats, 8))('%s/%s', (_, id, primer) => {
   test('“Show me” reaches every goal, from the start and after random presses and a rewind', () => {
     for (const seed of [0, 1, 2]) {
       const play = openBeat(primer, id, { isDrawn: false });
