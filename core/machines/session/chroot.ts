@@ -1,6 +1,6 @@
 import type { MultiResult, ReplyBody, Request } from '../../zk/messages.ts';
 import { rootPath } from '../../zk/paths.ts';
-import { probeRequest } from '../../zk/probe.ts';
+import { probeRequests } from '../../zk/probe.ts';
 
 /**
  * A chroot makes a znode the client's root: outgoing paths get the prefix, and incoming paths lose it. An empty chroot
@@ -9,7 +9,7 @@ import { probeRequest } from '../../zk/probe.ts';
  * Source: `ZooKeeper.prependChroot`, `ClientCnxn.SendThread.readResponse` of Apache ZooKeeper 3.8.
  */
 export function chrooted<R extends Request>(request: R, chroot: string): R {
-  if (chroot === '' || request === probeRequest) return request;
+  if (chroot === '' || request === probeRequests.root || request === probeRequests.config) return request;
   if ('path' in request) return { ...request, path: below(chroot, request.path) };
   if ('ops' in request) return { ...request, ops: request.ops.map((op) => chrooted(op, chroot)) };
   if ('childWatches' in request) return { ...request, ...watchesBelow(chroot, request) };

@@ -126,6 +126,12 @@ describe('a wrong argument', needs(anyZooKeeper), () => {
     expect(await made).toBe('/arguments/changed');
   });
 
+  test('is none where a program keeps an acl of its own beside a lock’s signal', async () => {
+    const lock = await zk.lock('/arguments/own-acl', { signal: new AbortController().signal, acl: 'private' as never });
+    expect(lock.state).toBe('held');
+    await lock.release();
+  });
+
   test('is none where a value is undefined, or null for a watcher or a signal', async () => {
     const loose = zk as unknown as Loose;
     const path = await loose['create']!('/arguments/x-', undefined, {

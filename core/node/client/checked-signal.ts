@@ -5,6 +5,17 @@
 
 const checks = new WeakMap<AbortSignal, () => void>();
 
+/** One for each connected session. It aborts the signals of that session's locks if they are due. */
+export const sessionChecks = new Set<() => void>();
+
+/**
+ * Aborts every signal that is due, and with it those that were derived from it. A derived signal can't check the clock
+ * itself, and nothing tells which lock it came from.
+ */
+export function abortDueSignals(): void {
+  for (const check of sessionChecks) check();
+}
+
 /** @param check aborts the signal if that is due. */
 export function checkedController(check: (() => void) | undefined): AbortController {
   const controller = new AbortController();

@@ -1,14 +1,17 @@
+import { AsyncResource } from 'node:async_hooks';
 import type { ClientMessage, Reply, ServerMessage } from '../../zk/messages.ts';
+import { probeRequests, type ProbeRequest } from '../../zk/probe.ts';
 import { alarm, type Clock } from '../wire/clock.ts';
+import { sessionChecks } from './checked-signal.ts';
 import { sessionLease } from './lease.ts';
-import { probeErrorIn, QuorumLease } from './quorum-lease.ts';
+import { checkErrorIn, probeErrorIn, QuorumLease } from './quorum-lease.ts';
 import { isWorthRetrying } from './retry-rules.ts';
 import { withReason } from './zookeeper-error.ts';
 
 export interface MonitoredSession {
   isConnected(): boolean;
   /** Absent if the client sends no probes. It then trusts its own server's answers. */
-  sendProbe: (() => void) | undefined;
+  sendProbe: ((request: ProbeRequest) => void) | undefined;
 }
 
 /** A recipe that holds something, or waits for it. */
@@ -20,7 +23,7 @@ export interface LeaseUser {
 const maxIdleMs = 500;
 
 const falseDoubt =
-  'the session was in doubt, but has survived: ZooKeeper was slow, or the event loop was blocked. Holders were told to stop. If this keeps happening, raise timeoutMs or set probeQuorum: false';
+  'the session was in doubt, but has survived: ZooKeeper was slow, or the event loop was blocked. Holders were told to stop, and lead() starts its work again. If this keeps happening, that work never finishes: raise timeoutMs or set probeQuorum: false';
 
 /** Probes the quorum while a recipe relies on the session, and tells the holders when its lease ends. */
 export class LeaseMonitor {
@@ -32,6 +35,11 @@ export class LeaseMonitor {
   readonly #timer = alarm(() => this.#review());
   readonly #waiters = new Set<LeaseUser>();
   readonly #holders = new Set<LeaseUser>();
+  /** Bound, because a wrapper under `tryCalls` may call it, and it must not read that run's virtual clock. */
+  readonly #checkHolders = AsyncResource.bind(() => {
+    if (this.#holders.size > 0 && !this.isValid()) for (const holder of [...this.#holders]) holder.checkLease();
+  });
+  #probe: ProbeRequest = probeRequests.root;
   #timeoutMs = 0;
   #isReviewDue = false;
   #isScheduled = false;
@@ -57,6 +65,7 @@ export class LeaseMonitor {
 
   /** Whether the lease ended while it held something, and no quorum has confirmed the session since. */
   isInDoubt(): boolean {
+    if (!this.#session.sendProbe) return false;
     return (this.#holders.size > 0 || this.#doubt !== undefined) && this.#quorum.leftMs() <= 0;
   }
 
@@ -67,7 +76,6 @@ export class LeaseMonitor {
 
   /** @param role undefined if it no longer relies on the session. */
   setRole(user: LeaseUser, role: 'waiter' | 'holder' | undefined): void {
-    if (!this.#session.sendProbe) return;
     this.#waiters.delete(user);
     this.#holders.delete(user);
     if (role === undefined) return;
@@ -86,6 +94,7 @@ export class LeaseMonitor {
     if (message.type === 'notification') return;
     this.#local.answered();
     if (message.type === 'connected') {
+      sessionChecks.add(this.#checkHolders);
       this.#timeoutMs = message.timeoutMs;
       this.#quorum.connected(message);
       this.#doubt = this.isInDoubt() ? 'disconnected' : undefined;
@@ -102,12 +111,15 @@ export class LeaseMonitor {
   }
 
   disconnected(): void {
+    sessionChecks.delete(this.#checkHolders);
     this.#isScheduled = false;
     this.#timer.set(undefined);
   }
 
   #probeAnswered(reply: Reply): void {
     const error = probeErrorIn(reply);
+    // A server's audit log would record every further probe as a failure.
+    if (checkErrorIn(reply) === 'NoAuth') this.#probe = probeRequests.config;
     this.#isReviewDue = true;
     this.#failedProbes = error === null ? 0 : this.#failedProbes + 1;
     if (error === null || isWorthRetrying(error, this.#failedProbes)) return;
@@ -130,7 +142,7 @@ export class LeaseMonitor {
       this.#doubt = undefined;
     }
     this.onDoubtChange();
-    if (this.#isNeeded() && this.#quorum.nextProbeInMs() <= 0) this.#session.sendProbe?.();
+    if (this.#isNeeded() && this.#quorum.nextProbeInMs() <= 0) this.#session.sendProbe?.(this.#probe);
     this.#schedule();
   }
 
@@ -143,6 +155,7 @@ export class LeaseMonitor {
   }
 
   #isNeeded(): boolean {
+    if (!this.#session.sendProbe) return false;
     return (this.#waiters.size + this.#holders.size > 0 || this.#doubt !== undefined) && this.isConnected();
   }
 }

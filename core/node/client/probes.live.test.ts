@@ -10,7 +10,8 @@ import { clientPresets, connect, type ClientOptions } from '../client.ts';
 import { refusingRelay } from '../fixtures/refusing-relay.ts';
 import { collectWarnings } from '../fixtures/warnings.ts';
 import { invoke, stuckWork } from '../machines/fixtures/invoke.ts';
-import { withRetry } from '../machines/index.ts';
+import { serve } from '../machines/fixtures/serve.ts';
+import { http, retry, withRetry } from '../machines/index.ts';
 import { lockOn, sessionOn, withLock } from '../machines/zookeeper.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
@@ -126,5 +127,45 @@ describe('after a freeze', needs(anyZooKeeper), () => {
     await expect.poll(() => signals.map(({ aborted }) => aborted)).toEqual(Array(6).fill(false));
     standStill(3000);
     for (const signal of signals) expect(() => signal.throwIfAborted()).toThrow(/doubtful|no longer/);
+  });
+
+  const timed = (signal: AbortSignal) => AbortSignal.any([signal, AbortSignal.timeout(60_000)]);
+  const followed = (signal: AbortSignal) => {
+    const controller = new AbortController();
+    signal.addEventListener('abort', () => controller.abort(signal.reason));
+    return controller.signal;
+  };
+
+  test.for<[string, ClientOptions, (signal: AbortSignal) => AbortSignal]>([
+    ['a leader’s signal', {}, (signal) => signal],
+    ['a signal that combines it with others', {}, (signal) => timed(timed(signal))],
+    ['a signal that follows it, without probes', { probeQuorum: false }, followed],
+  ])('a wrapper sends nothing with %s', async ([, options, derive], { expect, onTestFinished }) => {
+    const { url, bodies } = await serve(200);
+    const zk = await connect(server, { timeoutMs: 3000, ...options });
+    onTestFinished(zk.close);
+    const signal = await new Promise<AbortSignal>((resolve) => {
+      zk.lead(fresh(), (term) => (resolve(derive(term.signal)), once(term.signal, 'abort'))).catch(() => {});
+    });
+    standStill(3000);
+    await expect(retry(http(fetch))(url, { method: 'PUT', signal })).rejects.toThrow('no longer');
+    expect(bodies).toEqual([]);
+  });
+
+  test('a retry that was due before the lock ran out isn’t made', async ({ expect, onTestFinished }) => {
+    const zk = await connect(server, { timeoutMs: 3000 });
+    onTestFinished(zk.close);
+    const lock = await zk.lock(fresh());
+    let attempts = 0;
+    const write = retry(
+      () => {
+        attempts++;
+        setImmediate(standStill, 3000);
+        throw Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
+      },
+      { backoff: { kind: 'fixed', baseMs: 50 } },
+    );
+    await expect(write.with({ signal: timed(lock.signal) })()).rejects.toThrow('doubtful');
+    expect(attempts).toBe(1);
   });
 });

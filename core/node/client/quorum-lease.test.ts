@@ -2,11 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ErrorName } from '../../zk/errors.ts';
 import { noPassword, noSession, type Request } from '../../zk/messages.ts';
-import { probeRequest } from '../../zk/probe.ts';
+import { probeRequests } from '../../zk/probe.ts';
 import { QuorumLease } from './quorum-lease.ts';
 
 const timeoutMs = 1200;
 const idlePingMs = timeoutMs / 3;
+const probeRequest = probeRequests.root;
 const ping: Request = { op: 'ping' };
 const sync: Request = { op: 'sync', path: '/' };
 const create: Request = { op: 'create2', path: '/a', data: '', mode: 'ephemeral' };
@@ -51,6 +52,7 @@ const checkFails = (error: ErrorName) => ({ body: { op: 'multi', results: [{ op:
 
 test.each([
   ['an unreadable root', checkFails('NoAuth'), 1600],
+  ['a server without /zookeeper/config', checkFails('NoNode'), 1600],
   ['an expired session', checkFails('SessionExpired'), 1200],
   ['an overloaded server', { error: 'Throttled', body: null }, 1200],
 ])('a probe that meets %s', (_title, reply, expectedMs) => {

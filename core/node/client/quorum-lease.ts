@@ -179,8 +179,14 @@ function newConnection(handshake: LeaseTime, isResumed: boolean): Connection {
   };
 }
 
-/** @returns null if the probe was committed. The leader checks the session before the root's ACL, and commits a refusal too. */
-export function probeErrorIn({ error, body }: Reply): ErrorName | null {
+/** @returns null if the probe was committed. The leader checks the session before the znode, and commits a refusal too. */
+export function probeErrorIn(reply: Reply): ErrorName | null {
+  const error = checkErrorIn(reply);
+  return error === undefined || error === 'NoAuth' || error === 'NoNode' ? reply.error : error;
+}
+
+/** @returns why the probe's only operation failed, if it did. */
+export function checkErrorIn({ body }: Reply): ErrorName | null | undefined {
   const result = body?.op === 'multi' ? body.results[0] : undefined;
-  return result?.op === 'error' && result.error !== 'NoAuth' ? result.error : error;
+  return result?.op === 'error' ? result.error : undefined;
 }

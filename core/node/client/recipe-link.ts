@@ -111,7 +111,7 @@ export class RecipeLink {
     const count = ++this.#failingOf(id).postponements;
     if (count === postponing.warnAt)
       process.emitWarning(
-        `can’t hold the lock on ${this.#recipe.path} yet: no quorum confirms the session in time. If ZooKeeper is only slow, raise timeoutMs`,
+        `can’t hold the lock on ${this.#recipe.path} yet: no quorum confirms the session in time. If ZooKeeper is only slow, raise timeoutMs or set probeQuorum: false`,
       );
     this.#retry(id, rule, Math.min(postponing.maxMs, count * postponing.stepMs));
   }

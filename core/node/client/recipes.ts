@@ -97,12 +97,32 @@ export function clientRecipes(session: ClientSession, createChroot: CreateChroot
 function validLockOptions(options: LockOptions | undefined): LockOptions {
   if (options === undefined) return {};
   // Beside a signal, an application's own field such as `ack` must not be taken for a misspelt `acl`.
-  const hasOnlySignal = Object(options) === options && 'signal' in options && !('acl' in options);
+  // Its `acl` may be its own too, as in `acl: 'private'`: 0.5.0 ignored that.
+  const hasOnlySignal = Object(options) === options && 'signal' in options && !isAclLike(options.acl);
   validClientOptions(options, hasOnlySignal ? ['signal'] : ['signal', 'acl']);
   const signal = options.signal ?? undefined;
   if (signal !== undefined && typeof signal.throwIfAborted !== 'function')
     throw new ArgumentError(`signal must be an AbortSignal, not ${formatValue(signal)}`);
-  return { signal, acl: optionalAcl(options.acl) };
+  if (!hasOnlySignal) return { signal, acl: optionalAcl(options.acl) };
+  if ((options.acl ?? undefined) !== undefined) warnOfIgnoredAcl();
+  return { signal };
+}
+
+/** Whether it is meant as ZooKeeper's ACL: a list or one entry, with a field of that type. An empty list counts. */
+function isAclLike(acl: unknown): boolean {
+  const entries = [acl].flat();
+  const isEntry = (entry: unknown): boolean => ['perms', 'scheme'].some((name) => name in Object(entry));
+  return entries.length === 0 || entries.some(isEntry);
+}
+
+let hasWarnedOfAcl = false;
+
+function warnOfIgnoredAcl(): void {
+  if (!hasWarnedOfAcl)
+    process.emitWarning(
+      "a lock's option acl is ignored, so anyone may change its znodes; give a list such as [{ perms: 31, scheme: 'auth', id: '' }]",
+    );
+  hasWarnedOfAcl = true;
 }
 
 /**

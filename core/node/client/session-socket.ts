@@ -2,7 +2,7 @@ import type { ConnectionEvent } from '../../kernel/actor.ts';
 import { submit, type SessionEvent } from '../../machines/session/events.ts';
 import { ownId, ping } from '../../machines/session/session.ts';
 import { noPassword, noSession, type ClientMessage, type ServerMessage } from '../../zk/messages.ts';
-import { probeRequest } from '../../zk/probe.ts';
+import type { ProbeRequest } from '../../zk/probe.ts';
 import type { Clock } from '../wire/clock.ts';
 import type { FailedAttempt } from '../wire/no-session.ts';
 import type { ServerAddress } from '../wire/servers.ts';
@@ -49,9 +49,9 @@ export function sessionSocket({ now, isConnected, deliver }: SocketOwner, settin
   const connections = actorConnections({ now, onFailure, deliver: onEvent });
 
   /** The ping's answer doesn't wait for the commit, so it shows when both reached the server. */
-  function sendProbe(): void {
+  function sendProbe(request: ProbeRequest): void {
     send(ping.message);
-    deliver(submit(ownId, probeRequest));
+    deliver(submit(ownId, request));
   }
 
   function send(message: ClientMessage): void {

@@ -9,9 +9,9 @@ import { examples, inspects, nodeIn, root, testExamples } from './fixtures/examp
 const project = mkdtempSync(join(tmpdir(), 'zootrope-'));
 afterAll(() => rmSync(project, { recursive: true }));
 mkdirSync(join(project, 'node_modules'));
-symlinkSync(root, join(project, 'node_modules/zootrope'));
+symlinkSync(root, join(project, 'node_modules/zootrope'), 'junction');
 for (const name of ['xstate', '@statelyai', '@types'])
-  symlinkSync(join(root, 'node_modules', name), join(project, 'node_modules', name));
+  symlinkSync(join(root, 'node_modules', name), join(project, 'node_modules', name), 'junction');
 
 await testExamples(project, examples);
 

@@ -200,3 +200,46 @@ test('the caller’s own data gets no signal, even if it has a url and a method'
   await retry(http(send))(hook);
   expect(bodies).toEqual([JSON.stringify(hook)]);
 });
+
+const log = (init: unknown) => JSON.stringify(init);
+
+test.for<
+  [string, (url: string, init?: RequestInit, log?: unknown) => Promise<Response>, [init: object, log?: unknown]]
+>([
+  ['logs its options', (url, init) => (log(init), fetch(url, init)), [{ requestId: 'r-1' }]],
+  ['logs standard options', (url, init) => (log(init), fetch(url, init)), [{ priority: 'high' }]],
+  ['logs them, and passes on only some', (url, init) => (log(init), fetch(url)), [{ headers: {}, requestId: 'r-1' }]],
+  ['has a third parameter', (url, init, _log) => fetch(url, { ...init }), [{ tenant: 'acme' }, console]],
+  ['has a third parameter, which is left out', (url, init, _log) => fetch(url, init), [{ tenant: 'acme' }]],
+])('a GET is retried and hedged if the function %s', async ([, send, args]) => {
+  const retried = await serve(503, 200);
+  expect((await retry(http(send), atOnce)(retried.url, ...args)).status).toBe(200);
+  let first: ServerResponse;
+  const hedged = await serve((response) => (first = response), 200);
+  expect((await hedge(http(send), { hedgingDelayMs: 50 })(hedged.url, ...args)).status).toBe(200);
+  first!.end();
+});
+
+test('a stub that logs its options is retried', async () => {
+  const statuses = [503, 200];
+  const send = (_url: string, init: object) => (
+    log(init),
+    Promise.resolve(new Response('', { status: statuses.shift() }))
+  );
+  expect((await retry(http(send), atOnce)('/quote', { tenant: 'acme' })).status).toBe(200);
+});
+
+test('a timeout aborts the request of a function with a third parameter', async () => {
+  let given: AbortSignal | undefined;
+  const send = (_url: string, { signal }: RequestInit, _log?: unknown) => new Promise(() => (given = signal));
+  await expect(timeout(http(send), { totalMs: 1 })('/quote', { tenant: 'acme' })).rejects.toThrow('totalMs');
+  expect(given?.aborted).toBe(true);
+});
+
+test.for([503, reset])('a body that a function hands on as JSON is sent once (%#)', async (reply) => {
+  const { url, bodies } = await serve(reply);
+  const write = (to: string, body: string) => fetch(to, { ...post, body });
+  const send = (to: string, order: object) => write(to, JSON.stringify(order));
+  await Promise.allSettled([retry(http(send), atOnce)(url, { amount: 5 })]);
+  expect(bodies).toEqual(['{"amount":5}']);
+});

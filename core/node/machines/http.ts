@@ -54,7 +54,7 @@ function prepareRequest(send: Send, [input, ...rest]: unknown[], options: CallOp
     (signal) => !!signal,
   );
   const { key, idempotent = key !== undefined || isIdempotent(input, init), ...others } = options;
-  const isRead = !args.isBody && /^(GET|HEAD|OPTIONS)$/i.test(methodOf(input, init));
+  const isRead = !args.isBody() && /^(GET|HEAD|OPTIONS)$/i.test(methodOf(input, init));
   const writes = isRead ? undefined : new WriteAttempts();
   let latest: unknown;
   return {
@@ -78,7 +78,9 @@ const signalSources = new WeakMap<AbortSignal, unknown>();
 
 /** Node 20 holds the sources weakly, so a timeout could be collected while the body is read. So could a Request, with its signal. */
 function anySignal(signals: AbortSignal[], input: unknown): AbortSignal {
-  const signal = AbortSignal.any(signals);
+  // A lock's signal checks the clock when `aborted` is read, which `AbortSignal.any` doesn't do since Node 26.
+  const aborted = signals.find((source) => source.aborted);
+  const signal = AbortSignal.any(aborted ? [aborted] : signals);
   signalSources.set(signal, [signals, input]);
   return signal;
 }

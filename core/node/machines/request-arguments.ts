@@ -19,20 +19,40 @@ const optionNames = new Set(
 /** The arguments after the URL, as they were at the call. */
 export class RequestArguments {
   readonly init: RequestInit;
-  /** Whether the second argument is a body. That may become known only when the function serializes it. */
-  isBody: boolean;
+  readonly #send: Send;
   readonly #args: unknown[];
+  readonly #startsWithBody: boolean;
   /** Undefined if the function isn't known to take options. */
   readonly #initAt: number | undefined;
   readonly #isAxios: boolean;
+  /** What the function has done with its second argument, and with the signal in it. */
+  #isSerialized = false;
+  #isSignalUsed = false;
 
   constructor(send: Send, args: unknown[], copier: RequestCopier) {
+    this.#send = send;
     this.#isAxios = isAxiosMethod(send);
-    this.isBody = startsWithBody(send, args);
-    this.#args = this.isBody ? [copier.content(args[0]), ...args.slice(1)] : args;
-    if (!this.isBody) this.#initAt = 0;
+    this.#startsWithBody = startsWithBody(send, args);
+    this.#args = this.#startsWithBody ? [copier.content(args[0]), ...args.slice(1)] : args;
+    if (!this.#startsWithBody) this.#initAt = 0;
     else if (this.#isAxios || hasOptions(args[1])) this.#initAt = 1;
     this.init = copier.options(this.#initAt === undefined ? {} : (args[this.#initAt] as RequestInit | undefined));
+  }
+
+  /**
+   * Whether the second argument is a body. That may become known only when the function serializes it. But a function may
+   * also serialize real options, to log them, so that alone isn't enough.
+   *
+   * @param answers the function's results and errors so far.
+   */
+  isBody(answers: readonly unknown[] = []): boolean {
+    if (this.#startsWithBody || (this.#isSerialized && this.#isAxios)) return true;
+    if (!this.#isSerialized || this.#isSignalUsed || this.init.method) return false;
+    const names = Object.keys(this.init);
+    const others = names.filter((name) => name === 'body' || !optionNames.has(name));
+    if (others.length === 0) return false;
+    // Without a sign of either, the request is taken for a write, unless the function answered without sending one.
+    return setsWriteMethod(this.#send) || (others.length === names.length && !answers.some(isConstructedResponse));
   }
 
   /** @param signal must be new, since it is changed. */
@@ -48,10 +68,13 @@ export class RequestArguments {
   #hideFromBody(init: RequestInit): RequestInit {
     const [given] = this.#args;
     const serialized = (value: unknown) => () => {
-      // A function may also serialize real options, to log them.
-      const isUnusual = (name: string) => name === 'body' || !optionNames.has(name);
-      this.isBody ||= this.#isAxios || (!this.init.method && Object.keys(this.init).some(isUnusual));
+      this.#isSerialized = true;
       return value;
+    };
+    // Every client looks at this before it sends a request.
+    const readAborted = (): unknown => {
+      this.#isSignalUsed = true;
+      return Reflect.get(AbortSignal.prototype, 'aborted', init.signal);
     };
     // Limitation: a field can't vanish from a form or a query string, as it can from JSON.
     const toString = () => {
@@ -61,6 +84,7 @@ export class RequestArguments {
     Object.defineProperties(init.signal, {
       toJSON: { value: serialized(this.init.signal) },
       toString: { value: toString },
+      aborted: { get: readAborted, configurable: true },
     });
     if (given || !this.#isAxios) return init;
     // Inherited, because axios copies only the enumerable fields of a plain object.
@@ -73,6 +97,16 @@ function isAxiosMethod(send: Send): boolean {
   return send.name === 'wrap' && send.length === 0 && !('interceptors' in send);
 }
 
+/** Whether its own code says that it writes, as `method: 'POST'` and `client.post(…)` do. */
+function setsWriteMethod(send: Send): boolean {
+  return /\bmethod["']?\s*:\s*["'`](POST|PUT|PATCH)|\.(post|put|patch)\(/i.test(String(send));
+}
+
+/** As opposed to one that `fetch` has received. */
+function isConstructedResponse(answer: unknown): boolean {
+  return answer instanceof Response && answer.url === '';
+}
+
 function startsWithBody(send: Send, [second, third]: unknown[]): boolean {
   const isAxios = isAxiosMethod(send);
   if (isContent(second) || (isAxios && isPlain(third))) return true;
@@ -80,7 +114,7 @@ function startsWithBody(send: Send, [second, third]: unknown[]): boolean {
   if (hasOptions(third)) return true;
   // `urls.map(request)` passes an index and a list.
   const isData = typeof second === 'number' ? third === undefined : Object.keys(second ?? {}).length > 0;
-  return isData && (isAxios || send.length > 2);
+  return isData && (isAxios || (send.length > 2 && setsWriteMethod(send)));
 }
 
 /** Whether no client could take it as options. */

@@ -29,14 +29,15 @@ export function hiddenWriteCheck(input: unknown, args: RequestArguments): (answe
   const { init } = args;
   let sent: RequestInit | undefined;
   return (answers) => {
-    const isStated = !isUrl(input) || (!!init.method && !args.isBody);
+    const isBody = args.isBody(answers);
+    const isStated = !isUrl(input) || (!!init.method && !isBody);
     if (isStated || hasKey(init.headers)) return true;
     sent ??= answers.map(requestBehind).find(Boolean);
-    const hasContent = args.isBody || ['body', 'data', 'form', 'json'].some((name) => isData(Reflect.get(init, name)));
+    const hasContent = isBody || ['body', 'data', 'form', 'json'].some((name) => isData(Reflect.get(init, name)));
     if (sent ? isIdempotent(input, sent) : !hasContent) return true;
-    warnOnce(args.isBody ? notRepeated : repeatedAsGet);
+    warnOnce(isBody ? notRepeated : repeatedAsGet);
     // Released programs rely on the retry of a function that takes `(url, init)`.
-    return !args.isBody;
+    return !isBody;
   };
 }
 

@@ -1,6 +1,8 @@
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { findPosix } from '../../../e2e/servers/find-system-feature.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { replay } from '../../kernel/replay.ts';
 import { traceVersion, type RecordOf, type Trace } from '../../trace/record.ts';
 import type { CallContext } from './work.ts';
@@ -203,37 +205,41 @@ test('whatever functions say in whatever order, each call ends once as they end,
   );
 });
 
-test('over sockets, to a process that is stopped: while there is room its kernel accepts, and nobody knows; then nothing was sent', async () => {
-  const { port, end } = await stoppedServer();
-  let sent = 0;
-  const ask = timeout(
-    ({ signal, connected, progressed }: CallContext) =>
-      new Promise((resolve, reject) => {
-        const socket = connect({ host: '127.0.0.1', port, signal });
-        socket.on('connect', () => {
-          connected();
-          sent += 1;
-          socket.write('quote ACME\n');
-        });
-        socket.on('data', progressed);
-        socket.on('end', resolve);
-        socket.on('error', reject);
-      }),
-    { connectTimeoutMs: 900, readTimeoutMs: 20, totalMs: Infinity },
-  );
-  const endings: boolean[] = [];
-  try {
-    while (!endings.includes(true) && endings.length < 10) {
-      const error = await ask().catch((error: unknown) => error);
-      expect(error).toMatchObject({ error: 'timeout' });
-      endings.push((error as PolicyError).definite);
+test(
+  'over sockets, to a process that is stopped: while there is room its kernel accepts, and nobody knows; then nothing was sent',
+  needs(findPosix()),
+  async () => {
+    const { port, end } = await stoppedServer();
+    let sent = 0;
+    const ask = timeout(
+      ({ signal, connected, progressed }: CallContext) =>
+        new Promise((resolve, reject) => {
+          const socket = connect({ host: '127.0.0.1', port, signal });
+          socket.on('connect', () => {
+            connected();
+            sent += 1;
+            socket.write('quote ACME\n');
+          });
+          socket.on('data', progressed);
+          socket.on('end', resolve);
+          socket.on('error', reject);
+        }),
+      { connectTimeoutMs: 900, readTimeoutMs: 20, totalMs: Infinity },
+    );
+    const endings: boolean[] = [];
+    try {
+      while (!endings.includes(true) && endings.length < 10) {
+        const error = await ask().catch((error: unknown) => error);
+        expect(error).toMatchObject({ error: 'timeout' });
+        endings.push((error as PolicyError).definite);
+      }
+    } finally {
+      await end();
     }
-  } finally {
-    await end();
-  }
-  expect(endings).toEqual([...Array<boolean>(sent).fill(false), true]);
-  expect(sent).toBeGreaterThan(0);
-});
+    expect(endings).toEqual([...Array<boolean>(sent).fill(false), true]);
+    expect(sent).toBeGreaterThan(0);
+  },
+);
 
 test('a meaningOf that throws fails the call without a retry, and frees its permit', async () => {
   const { calls, work } = byHand();

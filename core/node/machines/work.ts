@@ -1,4 +1,5 @@
 import { failure, type Failure, type Outcome, type Settled } from '../../machines/calls/layer.ts';
+import { abortDueSignals } from '../client/checked-signal.ts';
 import { isErrorResponse } from '../wire/http-response.ts';
 import { outside, PolicyHost, type StackedPolicy, type CallProgress, type CallStep } from './host.ts';
 import { cancelled, openForSlowness, PolicyError, type ErrorMeaning } from './policy-error.ts';
@@ -90,6 +91,8 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
   const host = new PolicyHost({ work: start, stopWork, ...callerEnds(pending) });
 
   function start({ call, from }: { call: string; from: string }, cause: number): void {
+    // After a freeze, the timer of this attempt may fire before that of a lock which has run out.
+    abortDueSignals();
     const caller = pending.get(rootCallOf(call));
     // The caller has cancelled, and this policy is about to learn that.
     if (!caller) return;
@@ -145,6 +148,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     host,
     meaningOf,
     async ask(policy, args, given = {}) {
+      abortDueSignals();
       const prepared = prepare(args, given);
       const { signal, ...options } = prepared.options;
       signal?.throwIfAborted();

@@ -46,6 +46,12 @@ export class EarlierTimers {
           return real();
         }),
       ),
+      // Since Node 26, it reads no public property of its sources.
+      divert(AbortSignal, 'any', ({ real }, sources: unknown) => {
+        if (Array.isArray(sources) || sources instanceof Set)
+          for (const source of sources) if (source instanceof AbortSignal) note(source);
+        return real();
+      }),
       divert(Promise, 'race', ({ real }, entries: unknown) => {
         if (Array.isArray(entries)) entries.filter(isPromise).forEach(note);
         return real();
