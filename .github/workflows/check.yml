@@ -26,7 +26,7 @@ jobs:
       RUNS_ALL: ${{ github.event_name == 'schedule' || startsWith(github.ref, 'refs/tags/v') }}
     # The tests install Debian's browsers, fonts and ZooKeeper, which they do only as root.
     container:
-      image: node:20.20.2-bookworm
+      image: node:lts-bookworm
       # Browsers need more shared memory than Docker's 64 MB, and killed servers need a parent that reaps them.
       options: --init --shm-size=2g
     steps:
@@ -48,20 +48,22 @@ jobs:
           if-no-files-found: ignore
           retention-days: 7
 
-  # tryCalls stands in for parts of Node, so it is also compared with the newest.
-  newest-node:
+  # The oldest Node that the package supports. The main job also runs some tests on the newest.
+  oldest-node:
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    container: node:current-bookworm
+    timeout-minutes: 30
+    container:
+      image: node:20.20.2-bookworm
+      options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5.0.0
         with:
           persist-credentials: false
-      - run: npm ci
-      - run: npx vitest run core/node/calls core/node/machines/http e2e/calls
+      - run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
+      - run: npm ci && npm test
 
   pages:
-    needs: [check, newest-node]
+    needs: [check, oldest-node]
     # Whatever a fork calls its default branch.
     if: github.event_name != 'schedule' && github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
     uses: ./.github/workflows/pages.yml
@@ -71,7 +73,7 @@ jobs:
       id-token: write
 
   release:
-    needs: [check, newest-node]
+    needs: [check, oldest-node]
     if: startsWith(github.ref, 'refs/tags/v')
     uses: ./.github/workflows/release.yml
     permissions:

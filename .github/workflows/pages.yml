@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5.0.0
         with:
-          node-version: 22
+          node-version: lts/*
           cache: npm
       - id: pages
         uses: actions/configure-pages@v6.0.0

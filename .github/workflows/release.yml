@@ -17,7 +17,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5.0.0
         with:
-          node-version: 22
+          node-version: lts/*
       - name: Check that the tag names the package's version
         run: |
           expected="v$(node -p "require('./package.json').version")"

@@ -10,6 +10,12 @@ export function findSystemFile(path: string): Finding<string> {
   return withAdvice({ missing: `there is no ${path}` }, 'run the tests on a Linux system that has it');
 }
 
+/** For a test that uses `sh`, a tool such as `mkfifo`, POSIX signals, or symbolic links, which Windows reserves for administrators. */
+export function findPosix(platform: string = process.platform): Finding<string> {
+  if (platform !== 'win32') return { found: platform };
+  return withAdvice({ missing: 'Windows has no POSIX shell, signals or symbolic links' }, 'run the tests in WSL');
+}
+
 /** Linux answers on all of 127.0.0.0/8, but macOS only on 127.0.0.1. */
 export async function findLoopbackAddress(address: string): Promise<Finding<string>> {
   const server = createServer();

@@ -2,6 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { findPosix } from './find-system-feature.ts';
+import { needs } from '../suite/needs.ts';
 import { fromConnectString, fromDebian, fromHome, release } from './find-zookeeper.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'zootrope-find-'));
@@ -27,7 +29,7 @@ function javaHome(name: string, exit: number): string {
 const JAVA_HOME = javaHome('jvm', 0);
 const java = join(JAVA_HOME, 'bin', 'java');
 
-describe('a server is looked for', () => {
+describe('a server is looked for', needs(findPosix()), () => {
   test('where $ZK_CONNECT says that one runs', () => {
     expect(fromConnectString({ ZK_CONNECT: 'zk:2181' }).found).toEqual({
       kind: 'running',

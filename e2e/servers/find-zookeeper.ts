@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { installAdvice, lookOrInstall, mayDownload } from './apt.ts';
 import { archiveFolder, fetchArchive } from './fetch-archive.ts';
 import type { Archive } from './fetch-archive.ts';
+import { findPosix } from './find-system-feature.ts';
 import { announce, firstFound, withAdvice } from './finding.ts';
 import type { Finding } from './finding.ts';
 
@@ -42,6 +43,13 @@ export const release: Archive = {
  * @returns what `startZooKeeper` needs, or all the reasons, with the command that would help.
  */
 export async function findZooKeeper(env: Env = process.env): Promise<Finding<ZooKeeper>> {
+  // A server of our own is watched by a shell, and frozen by a signal.
+  const { missing } = findPosix();
+  if (missing !== undefined)
+    return firstFound(
+      () => fromConnectString(env),
+      () => ({ missing }),
+    );
   const here = firstFound(
     () => fromConnectString(env),
     () => fromDebian(env),

@@ -38,3 +38,10 @@ export async function reservePort(): Promise<ReservedPort> {
 export async function lastingPort(): Promise<number> {
   return (await reservePort()).port;
 }
+
+/** @returns the first of that many lasting ports in a row. */
+export async function lastingPorts(count: number): Promise<number> {
+  const ports: number[] = [];
+  while (ports.length < count) ports.push(await lastingPort());
+  return ports.every((port, at) => port === ports[0]! + at) ? ports[0]! : lastingPorts(count);
+}

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterAll, expect, test } from 'vitest';
+import { findPosix } from '../servers/find-system-feature.ts';
+import { needs } from './needs.ts';
 import { runSuite } from './run-suite.ts';
 import { skippedAsLong } from './sampled.ts';
 
@@ -43,7 +45,7 @@ const files = {
     };`,
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
+symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
 
 const commands = {
   vitest: 'vitest run --no-cache --reporter=verbose --reporter=json --outputFile=$REPORT',
@@ -60,7 +62,7 @@ async function run(runner: keyof typeof commands, ci: string, args = runner === 
   return { passed, printed };
 }
 
-test('the summary names the tests that lack something, and only counts the long ones', async () => {
+test('the summary names the tests that lack something, and only counts the long ones', needs(findPosix()), async () => {
   const { passed, printed } = await run('vitest', '');
   expect(printed).toMatch(/^Skipped: there is no printer\n.*a\.test\.js > prints\n.* > a book \(4 tests\)$/m);
   expect(printed).toContain('Long tests skipped: 2.');
@@ -69,7 +71,7 @@ test('the summary names the tests that lack something, and only counts the long 
   expect(passed).toBe(true);
 });
 
-test('a journey is skipped if its browser is missing or does not start', async () => {
+test('a journey is skipped if its browser is missing or does not start', needs(findPosix()), async () => {
   const { passed, printed } = await run('playwright', '');
   expect(printed).toMatch(/^Skipped: there is no browser\n.*\(absent\) > the page opens$/m);
   expect(printed).toMatch(
@@ -78,13 +80,17 @@ test('a journey is skipped if its browser is missing or does not start', async (
   expect(passed).toBe(true);
 });
 
-test.each(['vitest', 'playwright'] as const)('in CI, %s fails instead', { tags: 'long' }, async (runner) => {
-  const { passed, printed } = await run(runner, 'true');
-  expect(printed).toContain('CI is set, so no test may be skipped: there is no');
-  expect(passed).toBe(false);
-});
+test.each(['vitest', 'playwright'] as const)(
+  'in CI, %s fails instead',
+  { tags: 'long', ...needs(findPosix()) },
+  async (runner) => {
+    const { passed, printed } = await run(runner, 'true');
+    expect(printed).toContain('CI is set, so no test may be skipped: there is no');
+    expect(passed).toBe(false);
+  },
+);
 
-test('the summary ends with each failed test and its error', { tags: 'long' }, async () => {
+test('the summary ends with each failed test and its error', { tags: 'long', ...needs(findPosix()) }, async () => {
   const endOf = ({ printed }: { printed: string }) => printed.split('\nFailed\n')[1];
   const vitest = endOf(await run('vitest', '', 'failing.test.js failing-import'));
   expect(vitest).toContain('failing.test.js > a pen > writes: Error: no ink\n');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { findPs } from '../servers/find-program.ts';
-import { findSystemFile } from '../servers/find-system-feature.ts';
+import { findPosix, findSystemFile } from '../servers/find-system-feature.ts';
 import { needs } from './needs.ts';
 import { runSuite } from './run-suite.ts';
 import type { Step } from './steps.ts';
@@ -29,21 +29,25 @@ async function run(steps: Step[], signal = new AbortController().signal) {
   return { passed, printed, lastLine: printed.trimEnd().split('\n').at(-1) };
 }
 
-test('a failed step fails the run, shows its output at once, and stops only the steps that need it', async () => {
-  const { passed, printed, lastLine } = await run([
-    step('build', 'echo " ✓ fine"; echo "no such" module >&2; exit 3'),
-    step('tests', `touch ${folder}/tested`, { needs: ['build'] }),
-    step('more', `touch ${folder}/tested`, { needs: ['tests'] }),
-    step('lint', 'true', { after: ['build'] }),
-  ]);
-  expect({ passed, lastLine }).toEqual({ passed: false, lastLine: '0 passed, 1 failed, 0 skipped' });
-  expect(printed).toMatch(/^no such module$.*^lint passed/ms);
-  expect(printed).not.toMatch(/^ ✓ fine/m);
-  expect(printed).toMatch(/^tests +not run\nmore +not run\nlint .* passed$/m);
-  expect(existsSync(join(folder, 'tested'))).toBe(false);
-});
+test(
+  'a failed step fails the run, shows its output at once, and stops only the steps that need it',
+  needs(findPosix()),
+  async () => {
+    const { passed, printed, lastLine } = await run([
+      step('build', 'echo " ✓ fine"; echo "no such" module >&2; exit 3'),
+      step('tests', `touch ${folder}/tested`, { needs: ['build'] }),
+      step('more', `touch ${folder}/tested`, { needs: ['tests'] }),
+      step('lint', 'true', { after: ['build'] }),
+    ]);
+    expect({ passed, lastLine }).toEqual({ passed: false, lastLine: '0 passed, 1 failed, 0 skipped' });
+    expect(printed).toMatch(/^no such module$.*^lint passed/ms);
+    expect(printed).not.toMatch(/^ ✓ fine/m);
+    expect(printed).toMatch(/^tests +not run\nmore +not run\nlint .* passed$/m);
+    expect(existsSync(join(folder, 'tested'))).toBe(false);
+  },
+);
 
-test('the summary adds up the reports and lists the slowest file first', async () => {
+test('the summary adds up the reports and lists the slowest file first', needs(findPosix()), async () => {
   const reporting = (name: string, durationMs: number, outcomes: string[]) =>
     step(name, `echo '${JSON.stringify([{ file: `${name}.py`, durationMs, outcomes }])}' >$REPORT`, {
       report: 'kazoo',
@@ -56,24 +60,34 @@ test('the summary adds up the reports and lists the slowest file first', async (
   expect(printed).toMatch(/Slowest files\n +9 s {2}slow\.py\n +1 s {2}quick\.py\n/);
 });
 
-test('what a passing step announces is shown, but not the warnings that its tests provoke', async () => {
-  const { printed } = await run([step('live', 'echo "zootrope tests: left open" >&2; echo "zootrope: no check" >&2')]);
-  expect(printed).toContain('live: left open\n');
-  expect(printed).not.toContain('no check');
-});
+test(
+  'what a passing step announces is shown, but not the warnings that its tests provoke',
+  needs(findPosix()),
+  async () => {
+    const { printed } = await run([
+      step('live', 'echo "zootrope tests: left open" >&2; echo "zootrope: no check" >&2'),
+    ]);
+    expect(printed).toContain('live: left open\n');
+    expect(printed).not.toContain('no check');
+  },
+);
 
-test('computing steps take turns beside a waiting one, at a lower priority until it ends', async () => {
-  const priority = `node -p "os.getPriority()"`;
-  await run([
-    step('waits', `${untilFile('second')}; ${priority}`),
-    step('first', `${priority}; touch ${folder}/first`, { processors: 'all' }),
-    step('second', `ls ${folder}; touch ${folder}/second`, { processors: 'all' }),
-    step('last', priority, { processors: 'all', after: ['waits'] }),
-  ]);
-  const priorities = ['waits', 'first', 'last'].map((name) => Number(logOf(name).split('\n')[1]));
-  expect(priorities).toEqual([getPriority(), Math.min(19, getPriority() + 5), getPriority()]);
-  expect(logOf('second')).toMatch(/^first$/m);
-});
+test(
+  'computing steps take turns beside a waiting one, at a lower priority until it ends',
+  needs(findPosix()),
+  async () => {
+    const priority = `node -p "os.getPriority()"`;
+    await run([
+      step('waits', `${untilFile('second')}; ${priority}`),
+      step('first', `${priority}; touch ${folder}/first`, { processors: 'all' }),
+      step('second', `ls ${folder}; touch ${folder}/second`, { processors: 'all' }),
+      step('last', priority, { processors: 'all', after: ['waits'] }),
+    ]);
+    const priorities = ['waits', 'first', 'last'].map((name) => Number(logOf(name).split('\n')[1]));
+    expect(priorities).toEqual([getPriority(), Math.min(19, getPriority() + 5), getPriority()]);
+    expect(logOf('second')).toMatch(/^first$/m);
+  },
+);
 
 test(
   'a session that a computing step starts gets a lower weight',

@@ -22,11 +22,15 @@ export interface Step {
 
 function vitest(...projects: string[]): Pick<Step, 'command' | 'report'> {
   const chosen = projects.map((project) => `--project ${project}`).join(' ');
-  return {
-    command: `npx vitest run ${chosen} --reporter=verbose --reporter=json --outputFile=$REPORT`,
-    report: 'vitest',
-  };
+  return { command: `npx ${vitestRun(chosen)}`, report: 'vitest' };
 }
+
+function vitestRun(filters: string): string {
+  return `vitest run ${filters} --reporter=verbose --reporter=json --outputFile=$REPORT`;
+}
+
+/** The client, the wrappers and the stand-ins of `tryCalls`. They rely on details of Node's signals, sockets and `fetch`. */
+const dependsOnNode = ['core/node/client/', 'core/node/machines/', 'core/node/calls/', 'e2e/calls/'];
 
 /** Playwright empties its output folder when it starts, so each step has its own. */
 function playwright(name: string, options: string): Pick<Step, 'name' | 'command' | 'report'> {
@@ -46,7 +50,7 @@ function install(name: string): Pick<Step, 'name' | 'command' | 'processors'> {
 const installs = ['more-packages', 'browsers'];
 
 /** `live-long` can keep every processor busy for minutes. Beside it, checks would report late, and tests with sockets would time out. */
-const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site', 'dev-journeys'];
+const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site', 'dev-journeys', 'newest-node'];
 
 /**
  * Ready steps start in this order. Format, types and lint come first, so that a slip is reported within minutes.
@@ -76,6 +80,15 @@ export const steps: readonly Step[] = [
     // Programs of earlier releases run against the whole package, which includes the site.
     needs: ['site', 'more-packages'],
     after: beforeLiveLong,
+  },
+  {
+    name: 'newest-node',
+    suite: 'ci',
+    processors: 'one',
+    command: `npm exec --yes --package=node@latest -- ${vitestRun(dependsOnNode.join(' '))}`,
+    report: 'vitest',
+    needs: ['core', 'more-packages'],
+    after: ['live', 'unit'],
   },
   {
     name: 'kazoo',
