@@ -38,6 +38,16 @@ export function writeRecord(record: TraceRecord): string {
   return `${JSON.stringify({ ...recordOrder[record.kind], ...record })}\n`;
 }
 
+/** Whether two values have the same JSON, apart from the order of keys, which a tool such as `jq -S` changes. */
+export function isSameJson(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b) || JSON.stringify(a, sortKeys) === JSON.stringify(b, sortKeys);
+}
+
+function sortKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
 /** @returns the trace as NDJSON: equal traces give equal bytes. */
 export function writeTrace({ header, records }: Trace): string {
   return writeHeader(header) + records.map(writeRecord).join('');

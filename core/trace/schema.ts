@@ -105,6 +105,9 @@ export const recordSchemas = {
   fault: record('fault', { change: v.picklist(['begins', 'ends']), fault: typedSchema }),
   end: record('end', {
     why: v.picklist(['quiet', 'time', 'stopped']),
-    unobserved: v.optional(v.object({ fromMs: instant, why: v.picklist(['unsupported', 'disconnected']) })),
+    unobserved: v.optional(
+      v.object({ fromMs: instant, why: v.picklist(['unsupported', 'disconnected']), refusal: v.optional(v.string()) }),
+    ),
+    keptOut: v.optional(v.array(v.string())),
   }),
 } satisfies { [K in RecordKind]: v.GenericSchema<RecordOf<K>> };

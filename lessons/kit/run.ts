@@ -1,3 +1,4 @@
+import { whyKeptOut } from '../../core/analysis/check/kept-out.ts';
 import { oncePerTrace } from '../../core/analysis/facts/steps.ts';
 import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
 import type { Finding } from '../../core/analysis/check/verdict.ts';
@@ -62,7 +63,9 @@ export function play(lesson: Model, choices: Choices, scenario = scenarioOf(less
 }
 
 export function verdicts({ claims }: Pick<Variant, 'claims'>, trace: Trace): (Finding & Omit<Claim, 'check'>)[] {
+  const keptOut = whyKeptOut(trace);
   return claims.map(({ check, ...claim }) => {
+    if (keptOut !== undefined) return { ...claim, verdict: 'unknown', why: 'the server kept clients out' };
     const found = check(trace.header.knobs)(trace);
     // Subtracting times leaves floating-point noise.
     const measured = found.measured !== undefined && { measured: Math.round(found.measured * 1000) / 1000 };

@@ -2,7 +2,8 @@
 import { groupBy } from '../../collections/group-by.ts';
 import { faultRecordsOf } from '../facts/faults.ts';
 import { grantsOf } from '../facts/holdings.ts';
-import { hiddenExpiriesOf, unobservedIn } from '../facts/observed.ts';
+import { whyKeptOut } from './kept-out.ts';
+import { hiddenExpiriesOf, whyNoObserver } from '../facts/observed.ts';
 import { expiriesOf, sessionsOf } from '../facts/sessions.ts';
 import { endMsOf, isComplete, stepsInto, stepsWith } from '../facts/steps.ts';
 import { seesZnodes } from '../facts/znodes.ts';
@@ -43,10 +44,12 @@ export function compareRuns(claims: Comparison['claims'], simulated: ComparedRun
   );
   const differing = claims.filter((claim) => claim.real !== 'unknown' && claim.real !== claim.simulated).length;
   const untested = claims.filter((claim) => claim.real === 'unknown' && claim.simulated !== 'unknown').length;
-  const agrees = differing > 0 ? false : untested > 0 || isStopped ? null : true;
+  const isKeptOut = whyKeptOut(real.trace) !== undefined;
+  const agrees = differing > 0 ? false : untested > 0 || isStopped || isKeptOut ? null : true;
   const says = [describeVerdicts(claims.length, differing, untested), describeEvents(events, isStopped)]
     .filter(Boolean)
     .join(' ');
+  if (isKeptOut) return { agrees, says, claims, events, reasons: ['The server kept some of the clients out.'] };
   const reasons = [otherTimeout, otherOrder, otherTick, otherBackoff, blindSpot].flatMap(
     (find) => find(simulated.trace, real.trace) ?? [],
   );
@@ -136,8 +139,8 @@ function otherOrder(simulated: Trace, real: Trace): string | undefined {
 }
 
 function blindSpot(simulated: Trace, real: Trace): string | undefined {
-  if (unobservedIn(real)?.why === 'unsupported')
-    return 'The server has no recursive watches, which came with ZooKeeper 3.6, so only what the clients saw is known.';
+  const noObserver = whyNoObserver(real);
+  if (noObserver !== undefined) return `Only what the clients saw is known, because ${noObserver}.`;
   const isMissed = hiddenExpiriesOf(real).some(({ who }) => expiriesOf(simulated).some((expiry) => expiry.who === who));
   return isMissed && isComplete(real) && seesZnodes(real)
     ? 'A session without znodes may have expired unseen. The server’s log has every expiry.'

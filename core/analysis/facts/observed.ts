@@ -15,6 +15,15 @@ export function unobservedIn(trace: Trace): EndRecord['unobserved'] {
   return recordsOfKind(trace, 'end').at(-1)?.unobserved;
 }
 
+/** @returns why the run had no observer, as a clause; undefined if it had one. */
+export function whyNoObserver(trace: Trace): string | undefined {
+  const { why, refusal } = unobservedIn(trace) ?? {};
+  if (why !== 'unsupported') return undefined;
+  if (refusal === undefined) return 'the server has no recursive watches, which came with ZooKeeper 3.6';
+  const setting = refusal === 'MarshallingError' ? ', as it does if its watchManagerName is WatchManagerOptimized' : '';
+  return `the server refused a recursive watch with ${refusal}${setting}`;
+}
+
 /** @returns the sessions that may have expired without a record: they were out of touch, and owned no znode that was observed. */
 export function hiddenExpiriesOf(trace: Trace): { who: string; lastHeardMs: number }[] {
   const { owners, leaseMs } = sessionsOf(trace);

@@ -23,6 +23,8 @@ export function mistakeOf({ line, message }: DesignDiagnostic): DesignDiagnostic
 }
 
 function remedyFor(message: string): string | undefined {
+  // The client's messages in the sandbox name only the request, and stored traces rely on that.
+  if (message === 'delete /') return 'ZooKeeper’s root can’t be deleted; name a znode below it.';
   const unknown = /^'?([\w$]+)'? is not defined$/.exec(message)?.[1];
   if (unknown !== undefined) {
     if (hostNames.includes(unknown))

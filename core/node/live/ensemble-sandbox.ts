@@ -11,6 +11,7 @@ import { chrooted, stripChroot, unchrooted } from '../../machines/session/chroot
 import type { ErrorName } from '../../zk/errors.ts';
 import { authXid, noSession, type Reply, type Request, type MultiOp } from '../../zk/messages.ts';
 import { base64 } from '../client/arguments.ts';
+import { cleanupKey, type CleanupKey } from './cleanup-key.ts';
 
 export type EnsembleSandbox = ReturnType<typeof ensembleSandbox>;
 
@@ -35,7 +36,8 @@ export function ensembleSandbox({ servers, chroot, auth, tls, ownsChroot, denied
   const sessions = new Map<string, string>();
   const created = createdZnodes();
   const connections = new Set<SandboxConnection>();
-  const shared = { chroot, auth, denied, sessions, created };
+  const key = ownsChroot ? cleanupKey() : undefined;
+  const shared = { chroot, auth, denied, sessions, created, key };
 
   /** Runs `act` in a separate session, without the chroot. */
   async function housekeeping<T>(act: (zk: ZooKeeper) => Promise<T>): Promise<T> {
@@ -58,6 +60,7 @@ export function ensembleSandbox({ servers, chroot, auth, tls, ownsChroot, denied
 
   async function erase(zk: ZooKeeper): Promise<string[]> {
     await zk.sync(rootPath);
+    await key?.logIn(zk);
     if (ownsChroot) await deleteTree(zk, chroot);
     return created.erase(zk);
   }
@@ -141,6 +144,7 @@ interface SharedState extends Omit<SandboxSettings, 'servers' | 'tls'> {
   /** Passwords of the sessions that are open, by session id. */
   sessions: Map<string, string>;
   created: ReturnType<typeof createdZnodes>;
+  key: CleanupKey | undefined;
 }
 
 /** Errors that don't depend on the run: the ensemble forbids the request or doesn't support it. */
@@ -179,7 +183,7 @@ function sandboxConnection(
   server: ServerAddress,
   listener: ConnectionListener,
 ): SandboxConnection {
-  const { chroot, sessions, created } = shared;
+  const { chroot, sessions, created, key } = shared;
   const asked = new Map<number, Request>();
   let sessionId = noSession;
   let closing = false;
@@ -208,7 +212,7 @@ function sandboxConnection(
   function ask(xid: number, request: Request): void {
     asked.set(xid, request);
     created.asked(request);
-    connection.send({ type: 'request', xid, request });
+    connection.send({ type: 'request', xid, request: key?.addTo(request) ?? request });
   }
 
   function answered(reply: Reply): void {
@@ -222,7 +226,8 @@ function sandboxConnection(
       sessions.delete(sessionId);
       finish();
     }
-    listener.received(reply.error === null ? { ...reply, body: unchrooted(reply.body, chroot) } : reply);
+    if (reply.error !== null) return listener.received(reply);
+    listener.received({ ...reply, body: unchrooted(key?.removeFrom(reply.body) ?? reply.body, chroot) });
   }
 
   return {

@@ -45,9 +45,11 @@ export class Observer {
     try {
       await zk.addWatch(rootPath, 'persistentRecursive', (event) => observer.#onChange(event));
       zk.on('suspended', () => observer.#onLost());
-    } catch {
+    } catch (error) {
+      const { name } = error as Error;
       // An older server answers Unimplemented, or just hangs up.
-      observer.#unobserved = { fromMs: 0, why: 'unsupported' };
+      const isOld = name === 'Unimplemented' || name === 'ConnectionLoss';
+      observer.#unobserved = { fromMs: 0, why: 'unsupported', ...(!isOld && { refusal: name }) };
     }
     return observer;
   }

@@ -4,6 +4,7 @@ import type { RunView } from '../../pictures/frame/figure/run.ts';
 import type { Setup } from '../../authoring/language/build/setup.ts';
 import { atWork, holdersOf, timesOf } from '../../authoring/language/judge/event-times.ts';
 import { nextFault, type TimedFault } from '../../authoring/language/judge/next-fault.ts';
+import { roles } from '../../authoring/language/parse/faults.ts';
 import { limits } from '../../authoring/language/parse/limits.ts';
 import type { ScheduledFault, Script } from '../../authoring/language/parse/script.ts';
 import { cutOf, isQuiet, runIn, scenarioOf, timedFaultsOf } from '../../authoring/language/play.ts';
@@ -46,7 +47,7 @@ export async function playText(run: Omit<LiveRun, 'scenario'>, text: LiveText): 
       ...run,
       scenario: scenarioOf(script, setup, injected, limits.runMs),
       modelledServers: script.settings.servers ?? 1,
-      possibleFaults: script.faults.flatMap((scheduled) => scheduleOf({ scheduled, fromMs: 0 }, text).faults),
+      possibleFaults: script.faults.flatMap((scheduled) => scheduleOf(againstAnybody(scheduled, setup), text).faults),
       steer(steering) {
         poll = setInterval(() => isOver(steering, text, injected) && steering.finish('time'), 100);
         return faultTrigger(steering, text, injected);
@@ -55,6 +56,13 @@ export async function playText(run: Omit<LiveRun, 'scenario'>, text: LiveText): 
   } finally {
     clearInterval(poll);
   }
+}
+
+/** A role such as `them` may turn out to be any participant. */
+function againstAnybody(scheduled: ScheduledFault, { names }: Setup): TimedFault {
+  const isRole = (name: string): boolean => !names.includes(name) && (name === roles.actor || name === roles.next);
+  const targets = scheduled.fault.targets.flatMap((name) => (isRole(name) ? names : name));
+  return { scheduled, fault: { ...scheduled.fault, targets }, fromMs: 0 };
 }
 
 function scheduleOf(timed: TimedFault, { script, setup }: LiveText): Schedule {
@@ -78,7 +86,7 @@ function faultTrigger({ trace, add }: Steering, text: LiveText, injected: TimedF
     const run = runIn(trace, setup);
     for (const scheduled of waiting) {
       const due = nextFault([scheduled], run, setup);
-      if (!due || isPremature(scheduled, due.fromMs, run, setup)) continue;
+      if (!due || isPremature(due, run, setup)) continue;
       waiting.delete(scheduled);
       injected.push(due);
       add(scheduleOf(due, text));
@@ -87,7 +95,7 @@ function faultTrigger({ trace, add }: Steering, text: LiveText, injected: TimedF
 }
 
 /** A simulation knows what follows: it makes work hang once it has begun, and counts a lock as released once its znode is gone. */
-function isPremature({ when, fault }: ScheduledFault, fromMs: number, run: RunView, setup: Setup): boolean {
+function isPremature({ scheduled: { when }, fault, fromMs }: TimedFault, run: RunView, setup: Setup): boolean {
   if (fault.type === 'hang') return !atWork(run, fault.targets[0]!).some(({ toMs }) => toMs > fromMs);
   if (!('after' in when) || when.after.does !== 'letGo') return false;
   const { who = when.after.who, fromMs: releasedMs } = timesOf(when.after, run, setup)[0]!;

@@ -2,6 +2,7 @@
 
 import { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
+import { connectionLimit } from '../../zk/connection-limit.ts';
 import type { ServerAddress } from './servers.ts';
 import { ask } from './socket.ts';
 
@@ -32,9 +33,17 @@ export async function diagnose(server: ServerAddress, attempt: FailedAttempt): P
   const { status, tlsMismatch, isLate } = await askStatus(server);
   if (status !== undefined) return { ...attempt, why: status };
   const why = tlsMismatch ?? (await wrongKindOfPort(server));
-  if (why === undefined) return attempt;
+  if (why === undefined) return (await closesUnasked(server)) ? { ...attempt, why: atLimit } : attempt;
   // A slow server may yet turn out to take both kinds of connection on this port.
   return { why, kind: isLate ? 'hungUp' : 'misconfigured' };
+}
+
+const atLimit = `it closes every new connection at once, as ZooKeeper does at ${connectionLimit}, or a proxy without a server`;
+
+/** Otherwise a server waits for the client to speak first. */
+async function closesUnasked({ tls: _, ...plain }: ServerAddress): Promise<boolean> {
+  const { bytes, isLate } = await ask(plain, '', answerWithinMs, 1);
+  return !isLate && bytes.length === 0;
 }
 
 async function wrongKindOfPort({ tls, ...plain }: ServerAddress): Promise<string | undefined> {
@@ -65,7 +74,8 @@ function describeStatus(status: string): string | undefined {
     return 'it is in read-only mode, which a server enters when it has no quorum; zootrope does not support read-only sessions';
   if (status.includes('not currently serving requests'))
     return 'it is running but not serving requests: it has no quorum, or is still starting';
-  if (/^Mode: /m.test(status)) return 'it says that it is serving, but closed the connection; its log may say why';
+  if (/^Mode: /m.test(status))
+    return `it says that it is serving, but closed the connection; it may be at ${connectionLimit}, and its log may say why`;
   return undefined;
 }
 

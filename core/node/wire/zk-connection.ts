@@ -92,8 +92,11 @@ export function dial(server: ServerAddress, listener: ConnectionListener) {
   });
   socket.on('error', (error) => {
     const problem = tlsMismatch(server, socket, error);
-    if (problem === undefined) end(describeError(error));
-    else end(problem, 'misconfigured');
+    // A server that resets a connection right after accepting it can be faster than our `connect` event.
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (problem !== undefined) end(problem, 'misconfigured');
+    else if ((code === 'ECONNRESET' || code === 'EPIPE') && syscall === 'connect') end(describeError(error), 'hungUp');
+    else end(describeError(error));
   });
   socket.on('close', () => end('the connection was closed'));
 
@@ -120,7 +123,7 @@ interface ConnectionsContext {
   /** @param error why the connection ended, unless the actor asked for that. */
   deliver(actor: string, event: ConnectionEvent, error?: string): void;
   /** Called before the end of a connection is delivered, unless the actor asked for it. */
-  onFailure?: ((server: ServerAddress, failure: FailedAttempt) => void) | undefined;
+  onFailure?: ((server: ServerAddress, failure: FailedAttempt, actor: string) => void) | undefined;
   /** Replaces the plain `dial`. */
   dial?: typeof dial;
 }
@@ -150,7 +153,7 @@ export function actorConnections({ now, deliver, onFailure, dial: dialServer = d
           deliver(actor, { type: 'received', message: message as unknown as Typed });
         },
         ended(why, kind) {
-          onFailure?.(server, { why, kind });
+          onFailure?.(server, { why, kind }, actor);
           open.delete(actor);
           deliver(actor, disconnected(actor), why);
         },

@@ -1,10 +1,12 @@
 /** Judges one case by the records of its real run. Its simulation only says which faults the run was meant to have. */
 
+import { whyKeptOut } from '../../../analysis/check/kept-out.ts';
 import { narrator, preludeMs, zookeeperId } from '../../../machines/program/design-protocol.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { operationOf } from '../../../trace/fields.ts';
 import type { SendRecord, TraceRecord } from '../../../trace/record.ts';
 import type { CaseRun, DesignCase, DesignDiagnostic, DesignRun, UnjudgedDesignRun } from '../design.ts';
+import { nameOf } from '../findings.ts';
 import { RunMonitor } from './run-monitor.ts';
 
 export interface RealCase extends CaseRun {
@@ -27,14 +29,18 @@ export function judgeRealCase(source: DesignCase, records: readonly TraceRecord[
   const delayed = monitor.faults.flatMap(({ fault, hit }) => (hit && fault.kind === 'delay' ? hit.seq : []));
   const run: DesignRun = { ...judged, ...endingOf(judged, simulated, isObserved), real: { delayed } };
   const unfinished: DesignRun = { ...run, ending: 'cutShort', waiting: [], unusedFaults: [], claims: [] };
+  // A claim that was false at some moment stays so, whatever is missing from the run.
+  const witnessed = run.claims.filter(({ claim, holds }) => claim.kind === 'always' && !holds);
+  const keptOut = whyKeptOut({ records }, (who) => nameOf(plan, who));
+  if (keptOut !== undefined) {
+    const asWritten = { ...unfinished, claims: witnessed, error: undefined };
+    return { ...common, asWritten, untested: [{ line: 1, message: `Not tested. ${keptOut}` }] };
+  }
   if (isSetUpLate(records)) {
     const message = `Not tested: the server took over ${formatDuration(preludeMs)} to create the first znodes. Run it again.`;
     return { ...common, asWritten: { ...unfinished, error: undefined }, untested: [{ line: 1, message }] };
   }
-  if (isStopped) {
-    const claims = run.claims.filter(({ claim, holds }) => claim.kind === 'always' && !holds);
-    return { ...common, asWritten: { ...unfinished, claims }, untested: [] };
-  }
+  if (isStopped) return { ...common, asWritten: { ...unfinished, claims: witnessed }, untested: [] };
   const untested = run.error ? [] : missedFaults(monitor, simulated);
   // Whatever went wrong did happen, with or without the fault.
   const isProvisional = untested.length > 0 || run.error !== undefined;

@@ -1,6 +1,6 @@
 import { replayer } from '../../../kernel/replay.ts';
 import { ProgramError } from '../../sandbox/program-error.ts';
-import { writeRecord } from '../../../trace/ndjson.ts';
+import { isSameJson } from '../../../trace/ndjson.ts';
 import type { TraceRecord, Typed } from '../../../trace/record.ts';
 import type { DesignCase } from '../design.ts';
 
@@ -9,7 +9,7 @@ export function firstAltered(source: DesignCase, version: string, records: reado
   const replay = replayer(source.freshActors(), version);
   return records.map(withoutIdlePauses()).findIndex((record) => {
     try {
-      return writeRecord(replay.foreseen() ?? replay.next(record)) !== writeRecord(record);
+      return !isSameJson(replay.foreseen() ?? replay.next(record), record);
     } catch (error) {
       if (error instanceof ProgramError) throw error;
       return true;
@@ -25,16 +25,14 @@ function withoutIdlePauses(): (record: TraceRecord) => TraceRecord {
     const { actor, change, fault } = record;
     const active = faultsOf.get(actor) ?? [];
     const kills = active.filter(({ type }) => type === 'kill');
-    const isIdle = fault.type === 'pause' && (kills.length > 0 || active.some((each) => !isSame(each, fault)));
+    const isIdle = fault.type === 'pause' && (kills.length > 0 || active.some((each) => !isSameJson(each, fault)));
     if (change === 'ends')
       faultsOf.set(
         actor,
-        active.filter((each) => !isSame(each, fault)),
+        active.filter((each) => !isSameJson(each, fault)),
       );
     else if (fault.type === 'kill') faultsOf.set(actor, [...kills, fault]);
     else if (kills.length === 0) faultsOf.set(actor, [...active, fault]);
     return isIdle ? { ...record, fault: { type: 'pause' } } : record;
   };
 }
-
-const isSame = (a: Typed, b: Typed): boolean => JSON.stringify(a) === JSON.stringify(b);
