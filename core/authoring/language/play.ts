@@ -86,7 +86,9 @@ export function playScript(
 
 /** @returns the faults that name a time, and wait for no event. */
 export function timedFaultsOf({ faults }: Script): TimedFault[] {
-  return faults.flatMap((scheduled) => ('atMs' in scheduled.when ? [{ scheduled, fromMs: scheduled.when.atMs }] : []));
+  return faults.flatMap((scheduled) =>
+    'atMs' in scheduled.when ? [{ scheduled, fault: scheduled.fault, fromMs: scheduled.when.atMs }] : [],
+  );
 }
 
 /** @returns a trace of this text, with the names and state descriptions that verdicts and figures need. */
@@ -107,7 +109,7 @@ interface Plan {
 export function planOf(setup: Setup, injected: readonly TimedFault[], leastMs: number): Plan {
   const { calling, restMs, starts } = setup;
   if (calling) {
-    const { forMs, neededMs, longestMs } = calling.planFor(faultsAt(injected));
+    const { forMs, neededMs, longestMs } = calling.planFor(injected);
     const untilMs = Math.min(longestMs, Math.max(forMs, leastMs));
     const limit = longestMs < limits.runMs - aftermathMs ? 'calls' : 'time';
     return {
@@ -120,9 +122,6 @@ export function planOf(setup: Setup, injected: readonly TimedFault[], leastMs: n
   const lastMs = Math.max(0, ...Object.values(starts), ...injected.map(endOfFault));
   return { setup, endMs: Math.min(limits.runMs, Math.max(shortestMs, leastMs, lastMs + restMs + expiryMs(setup))) };
 }
-
-const faultsAt = (injected: readonly TimedFault[]) =>
-  injected.map(({ scheduled: { fault }, fromMs }) => ({ fault, fromMs }));
 
 /** Leaders that write rarely may need another round: a replaced one has just written, but ahead of its successor. */
 function isLateWriteDue({ trace, endMs }: RunView, { holds, restMs }: Setup): boolean {
@@ -199,14 +198,13 @@ export function scenarioOf(
 ): Scenario {
   const { latencyMs = 10, servers = 1 } = settings;
   const isOfMessage = ({ fault }: { fault: ScheduledFault['fault'] }) => canInject('simulator', fault.type, 'message');
-  const all = faultsAt(injected);
-  const done = all
+  const done = injected
     .filter((fault) => !isOfMessage(fault))
     .map(({ fault, fromMs }) => {
       const hangs = fault.type === 'hang' ? fault.targets : [];
       const program = (who: string) => `${who}/${setup.jobs ? 'errand' : 'caller'}`;
       const cues = hangs.map((who) => ({ atMs: fromMs + 0.001, to: program(who), event: { type: 'hang' } }));
-      return { cues, ...(setup.inject?.(fault, fromMs, all) ?? { faults: faultsOf(fault, fromMs, servers) }) };
+      return { cues, ...(setup.inject?.(fault, fromMs, injected) ?? { faults: faultsOf(fault, fromMs, servers) }) };
     });
   const scenario = assembleScenario({
     actors: setup.actors,
@@ -218,7 +216,7 @@ export function scenarioOf(
     endMs,
   });
   const ends = messageEnds(setup, serverNames(scenario.ensemble?.servers ?? 0));
-  const timedMessageFaults = all.filter(isOfMessage).map(({ fault, fromMs }): TimedMessageFault => {
+  const timedMessageFaults = injected.filter(isOfMessage).map(({ fault, fromMs }): TimedMessageFault => {
     const [from, to] = fault.targets.map((name) => ends.get(name)) as [string, string];
     return { from, to, fromMs: roundToMicros(fromMs), nth: fault.nth ?? 1, delayMs: fault.forMs };
   });

@@ -1,5 +1,6 @@
 /** Judges and draws the trace of a text that ran on a real ZooKeeper. It needs only that trace, and simulates nothing. */
 import { faultRecordsOf } from '../../analysis/facts/faults.ts';
+import { whyKeptOut } from '../../analysis/check/kept-out.ts';
 import { unobservedIn } from '../../analysis/facts/observed.ts';
 import { sessionsOf } from '../../analysis/facts/sessions.ts';
 import { isComplete } from '../../analysis/facts/steps.ts';
@@ -50,13 +51,17 @@ function withoutGuesses(played: TextRun, run: RunView, setup: Setup): TextRun {
   const noFault =
     unseen[0] &&
     `The fault on line ${unseen[0].line} waits for an event that wasn’t seen. ${whyUnobserved(unseen[0], run, setup)}`;
+  const keptOut = whyKeptOut(run.trace, run.nameOf);
   const judged = played.judged!.map((judgement, at) => {
-    const { line, text } = judgement;
-    const says = noFault ?? whyUnobserved(script.expects[at]!, run, setup);
+    const { line, text, holds, isWitnessed } = judgement;
+    // What went wrong did go wrong, whoever was missing.
+    const absence = !holds && isWitnessed ? undefined : keptOut;
+    const says = absence ?? noFault ?? whyUnobserved(script.expects[at]!, run, setup);
     const unknown: Untested | undefined =
       says === undefined ? whyStopped(played, at) : { line, code: 'unobserved', says };
     return unknown ? { line, text, holds: true, says: `Not tested. ${unknown.says}`, unknown } : judgement;
   });
+  if (keptOut !== undefined) return { ...played, judged, idle: [] };
   return { ...played, judged, idle: judged.length > 0 ? idle.filter((fault) => !unseen.includes(fault)) : idle };
 }
 
@@ -118,7 +123,10 @@ function playedIn(trace: Trace, script: Script, setup: Setup): Played {
 function triggeredFaults({ faults }: Script, run: RunView, setup: Setup): TimedFault[] {
   return faults.flatMap((scheduled, index) => {
     const record = faultRecordsOf(run.trace).find(({ fault }) => fault['sentence'] === index);
-    return record ? { scheduled, fromMs: Number(record.fault['fromMs']) } : (nextFault([scheduled], run, setup) ?? []);
+    const due = nextFault([scheduled], run, setup);
+    return record
+      ? { scheduled, fault: due?.fault ?? scheduled.fault, fromMs: Number(record.fault['fromMs']) }
+      : (due ?? []);
   });
 }
 

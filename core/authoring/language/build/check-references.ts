@@ -4,6 +4,7 @@ import { canInject, faultKinds, injectableKinds, serverNames } from '../../../si
 import { formatList } from '../../../text/sentence.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import type { Counter, ScriptEvent } from '../parse/events.ts';
+import { roles } from '../parse/faults.ts';
 import { eventsIn, type Expectation, type ScheduledFault, type Script } from '../parse/script.ts';
 import { hostNamed, serviceOf } from '../parse/services.ts';
 import { topics, type Topic } from './participants.ts';
@@ -63,8 +64,9 @@ function checkName({ line }: SourceLine, name: string, { setup, servers, service
   );
 }
 
-function checkEvent(source: SourceLine, { who, count, does, path }: ScriptEvent, scope: Scope): Diagnostic | undefined {
-  const { names, holds, sources, paths = [] } = scope.setup;
+function checkEvent(source: SourceLine, event: ScriptEvent, scope: Scope): Diagnostic | undefined {
+  const { who, count, does, path, target } = event;
+  const { names, holds, sources, paths = [], written } = scope.setup;
   const { line } = source;
   const isGroup = count !== undefined || who === 'somebody';
   // In a run of calls, the names mix callers and services. Only a run about overload has a group: its first callers.
@@ -75,7 +77,10 @@ function checkEvent(source: SourceLine, { who, count, does, path }: ScriptEvent,
       `Who? This text has ${names.map((id) => typedName(id, scope.setup)).join(', ')}`,
     );
   const unknown = isGroup || who === 'nobody' ? undefined : checkName(source, who, scope);
-  if (unknown || does !== 'hold') return unknown;
+  if (unknown) return unknown;
+  if (target !== undefined && written && ![written.name, `/${written.name}`].includes(target))
+    return diagnosticAt(line, 'unknown-name', `Nobody writes ${target} here; write only “${who} writes”`);
+  if (does !== 'hold' && path === undefined) return undefined;
   const locks = paths.join(', ');
   if (path === undefined)
     return paths.length > 1 ? diagnosticAt(line, 'unknown-name', `Which lock? This text has ${locks}`) : undefined;
@@ -117,7 +122,7 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
     !names.includes(name) && (name === 'server' || hostNamed(name) === (service ?? 'ZooKeeper'));
   const serviceTarget = service || isServiceFault ? targets.find(isService) : undefined;
   const unknown = [
-    ...targets.map((name) => (name === serviceTarget ? undefined : checkName(scheduled, name, scope))),
+    ...targets.map((name) => (name === serviceTarget ? undefined : checkTarget(scheduled, name, scope))),
     ...eventsIn(scheduled).map((event) => checkEvent(scheduled, event, scope)),
   ].find(Boolean);
   if (unknown) return unknown;
@@ -125,7 +130,8 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
   const list = (types: Setup['faultTypes']) => formatList(types.map((kind) => faultKinds[kind].name));
   if (type === 'partition' && partitionable !== undefined && targets.some((name) => name !== partitionable))
     return invalid(`Only ${typedName(partitionable, setup)} can be partitioned here, which cuts off all its callers`);
-  if (!faultTypes.includes(type)) return invalid(`The faults for this run are ${list(faultTypes)}`);
+  if (!faultTypes.includes(type))
+    return invalid(`The faults for this run are ${list([...faultTypes, 'drop', 'delay'])}${serviceChanges(setup)}`);
   if (isServiceFault && !serviceTarget) return invalid(`${typedName(targets[0]!, setup)} isn’t a server`);
   const { needsServers } = faultKinds[type];
   if (needsServers === 'several' && servers.length === 1) return invalid('That needs “3 servers”');
@@ -134,6 +140,28 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
     return invalid(`The faults for a server are ${list(injectableKinds('simulator', 'server'))}`);
   if (needsServers === 'one' && servers.length > 1) return invalid('That doesn’t work with several servers yet');
   return undefined;
+}
+
+function checkTarget(scheduled: ScheduledFault, name: string, scope: Scope): Diagnostic | undefined {
+  const { line, when, text } = scheduled;
+  const { names, holds } = scope.setup;
+  const unknown = checkName(scheduled, name, scope);
+  const isRole = name === roles.actor || name === roles.next;
+  if (!unknown || !holds || !(isRole || name === 'leader' || name === 'holder')) return unknown;
+  if (name === roles.next && scope.servers.length === 0)
+    return diagnosticAt(line, 'invalid-fault', `Only ZooKeeper has a line; name a client, such as ${names.at(-1)}`);
+  if (isRole && 'after' in when && !when.after.count && when.after.who !== 'nobody') return undefined;
+  const event = { election: 'leads', registrar: 'is listed' }[holds as string] ?? 'holds the lock';
+  const fault = text.replace(/^.*: /, '').replace(/(?:the )?(?:leader|holder)\b/i, roles.actor);
+  const message = `An event has to say who that is, as in “1 s after somebody ${event}: ${fault}”`;
+  return diagnosticAt(line, 'unknown-name', message);
+}
+
+/** To an author, a service that is slow or fails is a fault too. */
+function serviceChanges(setup: Setup): string {
+  if (setup.partitionable === undefined) return '';
+  const service = typedName(setup.partitionable, setup);
+  return `. A service can also be slow or fail, as in “${service} takes 3 s” or “${service} fails the next call”`;
 }
 
 /** Every kind of run has these. */

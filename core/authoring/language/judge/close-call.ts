@@ -15,8 +15,8 @@ const silences: readonly FaultSentence['type'][] = ['pause', 'partition', 'disco
  * @returns a sentence if a session only just survives a fault, or only just doesn't.
  */
 export function closeCall(injected: readonly TimedFault[], run: RunView, setup: Setup): string | undefined {
-  for (const { scheduled, fromMs } of injected) {
-    const { type, targets, forMs } = scheduled.fault;
+  for (const { fault, fromMs } of injected) {
+    const { type, targets, forMs } = fault;
     if (!silences.includes(type) || forMs === undefined) continue;
     for (const who of targets.filter((name) => setup.names.includes(name))) {
       const says = marginOf(who, fromMs, fromMs + forMs, run, tickOf(setup));

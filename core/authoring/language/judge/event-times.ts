@@ -109,10 +109,11 @@ function allTimesOf(
       return who === 'nobody' ? freeTimes(holdings) : holdings.filter(isOwn);
     }
     case 'write':
-    case 'refuse':
-      return instants(
-        writesIn(run, setup).filter((write) => write.who === who && write.isAccepted === (does === 'write')),
-      );
+    case 'refuse': {
+      const own = writesIn(run, setup).filter((write) => write.who === who && write.isAccepted === (does === 'write'));
+      const held = path === undefined ? undefined : holdersOf(run, setup, path).filter(isOwn);
+      return instants(held ? own.filter(({ atMs }) => isIn(held, atMs)) : own);
+    }
     case 'expire':
       return instants(expiriesOf(trace).flatMap((expiry) => (expiry.who === who ? [expiry.record] : [])));
     case 'giveUp':

@@ -20,7 +20,7 @@ import {
   inSentence,
 } from './wording.ts';
 import { callsMade, describeWaits, recoveryOf } from './overload.ts';
-import { splitBrain } from './split-brain.ts';
+import { rivalsIn, splitBrain } from './split-brain.ts';
 import { callsTo } from '../../../analysis/facts/calls.ts';
 import type { Setup } from '../build/setup.ts';
 import type {
@@ -438,7 +438,8 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
   const { counter, least, most, bound } = claim;
   const isExpected = (count: number) => count >= least && count <= most;
   const when = bound ? `${bound.is} ${describeBound(bound, part, setup)}, ` : '';
-  const tally = tallyOf(counter.id, run, setup, part);
+  const isExclusive = (counter.id === 'holder' || counter.id === 'leader') && most < 2;
+  const tally = (isExclusive ? rivalsIn(part, run, setup) : undefined) ?? tallyOf(counter.id, run, setup, part);
   if (tally) {
     const holds = isExpected(tally.count);
     return {

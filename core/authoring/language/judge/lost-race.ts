@@ -16,11 +16,11 @@ export function lostRace(
 ): string | undefined {
   const { sources, restMs, starts } = setup;
   if (!sources || restMs === undefined) return undefined;
-  for (const { scheduled, fromMs } of injected) {
+  for (const { fault, fromMs } of injected) {
     // A call reaches the retry layer once its caller has the lock.
     const hasHadLock = (who: string) =>
       stepsOf(trace, `${who}/retry`).some(({ event, atMs }) => event.type === 'call' && atMs <= fromMs);
-    const waiter = scheduled.fault.targets.find((who) => starts[who]! < fromMs && !hasHadLock(who));
+    const waiter = fault.targets.find((who) => starts[who]! < fromMs && !hasHadLock(who));
     if (waiter !== undefined)
       return `The fault at ${instant(fromMs)} hits a waiter: ${nameInSentence(waiter, setup)} doesn’t have the lock yet.`;
   }

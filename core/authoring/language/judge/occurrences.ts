@@ -19,9 +19,6 @@ import { formatList } from '../../../text/sentence.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { Trace } from '../../../trace/record.ts';
 
-/** The counters for what can go wrong with a lock or an election. */
-export const lockHarms = ['lateWrite', 'lostUpdate', 'strayWrite', 'falseHolder', 'falseLeader', 'deadlock'] as const;
-
 interface Occurrence {
   atMs: number;
   /** For something that lasts. */
@@ -136,7 +133,7 @@ export function whoAndWhen(events: readonly { who: string; atMs: number }[], run
 }
 
 /** A count with its explanation, for a counter that isn't a list of events. */
-interface Tally {
+export interface ExplainedCount {
   count: number;
   /** A sentence without its full stop. */
   says: string;
@@ -147,7 +144,7 @@ interface Tally {
   isVacuous?: boolean;
 }
 
-const tallies: Partial<Record<Counter['id'], (run: RunView, setup: Setup, part: Interval) => Tally>> = {
+const tallies: Partial<Record<Counter['id'], (run: RunView, setup: Setup, part: Interval) => ExplainedCount>> = {
   holder: holdersAtOnce,
   leader: holdersAtOnce,
   worker: workersAtOnce,
@@ -156,12 +153,12 @@ const tallies: Partial<Record<Counter['id'], (run: RunView, setup: Setup, part: 
 };
 
 /** @returns undefined for a counter of single events. @param part of the run that counts. */
-export function tallyOf(id: Counter['id'], run: RunView, setup: Setup, part = wholeRun): Tally | undefined {
+export function tallyOf(id: Counter['id'], run: RunView, setup: Setup, part = wholeRun): ExplainedCount | undefined {
   return tallies[id]?.(run, setup, part);
 }
 
 /** The most holders of one lock at the same time, according to the grantor. */
-function holdersAtOnce(run: RunView, setup: Setup, part: Interval): Tally {
+function holdersAtOnce(run: RunView, setup: Setup, part: Interval): ExplainedCount {
   const { paths = [], permits, holds } = setup;
   const { nameOf } = run;
   const has = holds === 'election' ? 'leads' : permits > 1 ? 'has a permit' : 'has the lock';
@@ -194,7 +191,7 @@ function holdersAtOnce(run: RunView, setup: Setup, part: Interval): Tally {
   return { count: 1, says: `only one at a time ${has}: ${turns.join(', ')}${but}`, atMs, isClose: stray !== undefined };
 }
 
-function workersAtOnce(run: RunView, { names }: Setup, part: Interval): Tally {
+function workersAtOnce(run: RunView, { names }: Setup, part: Interval): ExplainedCount {
   const periods = names.flatMap((participant) =>
     atWork(run, participant).map((period) => ({ ...period, participant })),
   );
@@ -218,7 +215,7 @@ function mostAtOnce(all: readonly Holding[], part: Interval): readonly Holding[]
   return most;
 }
 
-function jobs(run: RunView, setup: Setup, part: Interval): Tally {
+function jobs(run: RunView, setup: Setup, part: Interval): ExplainedCount {
   const all = jobsDone(run, setup).filter(({ atMs }) => isIn([part], atMs));
   const [first] = all;
   if (!first) return { count: 0, says: 'nobody comes to the end of the work' };
@@ -228,7 +225,7 @@ function jobs(run: RunView, setup: Setup, part: Interval): Tally {
 }
 
 /** Calls that fail for their caller, or never end. Each counts at its end, or at its start if it has none. */
-function failedCalls({ trace, instant }: RunView, setup: Setup, part: Interval): Tally {
+function failedCalls({ trace, instant }: RunView, setup: Setup, part: Interval): ExplainedCount {
   const made = callResultsOf(trace, setup).filter(({ atMs }) => isIn([part], atMs));
   const refused = made.filter(({ isRefused }) => isRefused);
   const failed = made.filter((call) => call.failed);

@@ -6,7 +6,7 @@ import type { Action } from '../parse/actions.ts';
 import { presetOf } from '../build/service-support.ts';
 import type { Script, Assertion, CountAssertion, Declaration } from '../parse/script.ts';
 import { findAction, findInAny } from '../build/participants.ts';
-import { lockHarms } from './occurrences.ts';
+import { lockHarms } from '../parse/events.ts';
 
 /** @returns sentences that may fix a text and that it doesn't have yet. */
 export function remediesFor({ declarations, settings, spellings }: Script): string[] {

@@ -1,5 +1,5 @@
 /** The service decides who holds a lock or leads. An answer that rests on that alone must not hide a client that acts otherwise. */
-import { intersect } from '../../../analysis/facts/intervals.ts';
+import { intersect, joinIntervals } from '../../../analysis/facts/intervals.ts';
 import { beliefsOf, findOverlaps, lapsesOf } from '../../../analysis/facts/overlaps.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import type { RunView } from '../../../pictures/frame/figure/run.ts';
@@ -7,6 +7,7 @@ import { isIn } from '../../../pictures/frame/figure/spans.ts';
 import type { Setup } from '../build/setup.ts';
 import type { Assertion } from '../parse/script.ts';
 import { atWork, falseBeliefs, holdersOf, momentMs, strayWrites, timesOf } from './event-times.ts';
+import type { ExplainedCount } from './occurrences.ts';
 import { formatInterval, nameInSentence } from './wording.ts';
 
 /** @returns a warning if the answer says that somebody doesn't hold or lead, who acts as if it did within `part`. */
@@ -40,6 +41,40 @@ export function describeRivals(run: RunView, setup: Setup): string | undefined {
   );
   const names = overlap?.beliefs.map(({ who }) => run.nameOf(who)).join(' and ');
   return overlap && run.capitalize(`${names} both act as leader ${formatInterval(overlap, run)}.`);
+}
+
+/**
+ * The service never has two holders of one lock, so `at most 1 holder` is about those who act as one: they believe that they
+ * hold it, or work on without it.
+ *
+ * @returns undefined unless one of them does so while another client holds it.
+ */
+export function rivalsIn(part: Interval, run: RunView, setup: Setup): ExplainedCount | undefined {
+  const { paths = [], holds, believer = holds, names } = setup;
+  const all = holdersOf(run, setup);
+  const beliefs = beliefsOf(run.trace, believer!);
+  const working = holds === 'lock' ? workAfterLoss(run, setup) : [];
+  const overlaps = names.flatMap((who) => {
+    const isOwn = (period: { who: string }): boolean => period.who === who;
+    const mistaken = intersect(joinIntervals(beliefs.filter(isOwn)), lapsesOf(run.trace, who, all));
+    const acting = joinIntervals([...mistaken, ...working.filter(isOwn)].sort((a, b) => a.fromMs - b.fromMs));
+    return (paths.length > 1 ? paths : [undefined]).flatMap((path) => {
+      const holdings = holdersOf(run, setup, path);
+      const firstMs = holdings.find(({ participant }) => participant === who)?.fromMs ?? Infinity;
+      return holdings
+        .filter(({ participant, fromMs }) => participant !== who && fromMs >= firstMs)
+        .flatMap((other) =>
+          intersect(intersect(acting, [other]), [part]).map((both) => ({ ...both, who, rival: other.participant })),
+        );
+    });
+  });
+  const [first] = overlaps
+    .filter(({ fromMs, toMs }) => Math.min(toMs, run.endMs) - fromMs > momentMs)
+    .sort((a, b) => a.fromMs - b.fromMs);
+  if (!first) return undefined;
+  const role = holds === 'election' ? 'leader' : 'holder';
+  const says = `${run.nameOf(first.who)} and ${nameInSentence(first.rival, setup)} both act as ${role} ${formatInterval(first, run)}`;
+  return { count: 2, says, atMs: first.fromMs };
 }
 
 /** A client may know that its lock is gone, while its program goes on. */

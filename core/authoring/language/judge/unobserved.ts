@@ -1,5 +1,5 @@
 /** Finds the lines of a text that are about something that its run on a real ZooKeeper couldn't see. */
-import { hiddenExpiriesOf, unobservedIn } from '../../../analysis/facts/observed.ts';
+import { hiddenExpiriesOf, whyNoObserver } from '../../../analysis/facts/observed.ts';
 import type { RunView } from '../../../pictures/frame/figure/run.ts';
 import type { Setup } from '../build/setup.ts';
 import type { Counter, ScriptEvent } from '../parse/events.ts';
@@ -25,8 +25,8 @@ export function whyUnobserved(statement: Expectation | ScheduledFault, run: RunV
   const needsServer =
     events.some(({ does }) => serverEvents.includes(does)) ||
     (claim && 'counter' in claim && serverCounters.includes(claim.counter.id));
-  if (needsServer && unobservedIn(run.trace)?.why === 'unsupported')
-    return 'Only an observing session can see that, and it needs the recursive watches of ZooKeeper 3.6 or newer.';
+  const noObserver = needsServer ? whyNoObserver(run.trace) : undefined;
+  if (noObserver !== undefined) return `Only an observing session can see that, and ${noObserver}.`;
   const bound = claim?.bound;
   const untilMs = bound && bound.is !== 'after' && 'atMs' in bound.than ? bound.than.atMs : Infinity;
   for (const event of events.filter(({ does }) => does === 'expire')) {

@@ -1,4 +1,5 @@
 /** What a run leaves untested: faults that hit nothing, and expectations that it can't decide. */
+import { whyKeptOut } from '../../../analysis/check/kept-out.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import type { RunView } from '../../../pictures/frame/figure/run.ts';
 import { formatLongDuration } from '../../../text/duration.ts';
@@ -11,7 +12,7 @@ import { calledName, clientsIn, hasBreaker, timesOf } from './event-times.ts';
 import { describeNever, type Judgement } from './judge.ts';
 import { whyMissed, whyNoFailure, whyUnmet } from './missed-faults.ts';
 import type { TimedFault } from './next-fault.ts';
-import { lockHarms } from './occurrences.ts';
+import { lockHarms } from '../parse/events.ts';
 import { nameInSentence } from './wording.ts';
 
 /** A script, and its run if it has no diagnostics. */
@@ -61,7 +62,9 @@ export function coverageOf(played: JudgedScript): Coverage {
     const why = isVacuous ? says : whyPointless(claim, setup);
     return why === undefined ? [] : [{ line, code: 'nothing-to-judge', says: why }];
   });
-  if (cut && script.expects.length === 0)
+  const keptOut = script.expects.length === 0 ? whyKeptOut(run.trace, run.nameOf) : undefined;
+  if (keptOut !== undefined) open.push({ line: script.declarations[0]!.line, code: 'unobserved', says: keptOut });
+  else if (cut && script.expects.length === 0)
     open.push({
       line: script.declarations[0]!.line,
       code: stopCodes[cut.limit] ?? 'cut-short',
@@ -114,10 +117,12 @@ function describeCut({ atMs, busy, faults, limit }: CutShort, setup: Setup): str
 function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunView, setup: Setup): MissedFault[] {
   const neverCome = idle.flatMap(({ line, when }): MissedFault[] => {
     if (!('after' in when)) return [];
-    const says = `${run.capitalize(describeNever(when.after, run, setup))}, so the fault never comes.`;
+    const hasHappened = timesOf(when.after, run, setup).length > 0;
+    const why = hasHappened ? 'Nobody is in line then' : run.capitalize(describeNever(when.after, run, setup));
+    const says = `${why}, so the fault never comes.`;
     return [{ line, atMs: when.byMs, code: 'fault-never-comes', says }];
   });
-  const hitNothing = injected.flatMap(({ scheduled: { line, fault }, fromMs }): MissedFault[] => {
+  const hitNothing = injected.flatMap(({ scheduled: { line }, fault, fromMs }): MissedFault[] => {
     // Nothing is known of what follows the cut.
     const why = cut && fromMs >= cut.atMs ? undefined : whyMissed(fault, fromMs, run, setup);
     return why === undefined ? [] : [hitsNothing(line, fromMs, why, run)];

@@ -13,16 +13,18 @@ import { typedName } from '../parse/spellings.ts';
 import { diagnose } from '../suggest/diagnose.ts';
 import { relaySetup } from './relay-setup.ts';
 
-type Problem = Pick<Diagnostic, 'line' | 'message'>;
+type Problem = Pick<Diagnostic, 'line' | 'message'> & Partial<Pick<Diagnostic, 'code'>>;
 
 export class CallsTextError extends Error {
   readonly line: number;
   readonly reason: string;
+  readonly code: Problem['code'];
 
-  constructor({ line, message }: Problem) {
+  constructor({ line, message, code }: Problem) {
     super(`line ${line} of the text: ${message}`);
     this.line = line;
     this.reason = message;
+    this.code = code;
   }
 }
 

@@ -1,5 +1,5 @@
 /** Runs and judges a text whose callers are somebody's own code. The verdict comes from one trace, which needs no code to be judged again. */
-import { writeRecord } from '../../../trace/ndjson.ts';
+import { isSameJson } from '../../../trace/ndjson.ts';
 import { newestTraceVersion as version, type OwnCode, type Trace } from '../../../trace/record.ts';
 import type { CutShort } from '../judge/cut-short.ts';
 import { nextFault } from '../judge/next-fault.ts';
@@ -53,11 +53,13 @@ export const alteredTrace =
 
 /** Judges and draws a trace from a file. @returns undefined if its text and its inputs don't give its records. */
 export function reopenCalls(trace: Trace, draws = true): TextRun | undefined {
-  const written = ({ records }: Trace) => records.slice(0, -1).map(writeRecord).join('');
   try {
     const played = judgeCalls(trace, draws);
     const again = CallsRun.replay({ header: trace.header, scenario: played.scenario! }, trace).end();
-    return trace.records.at(-1)!.kind === 'end' && written(again) === written(trace) ? played : undefined;
+    const isSame =
+      again.records.length === trace.records.length &&
+      again.records.slice(0, -1).every((record, at) => isSameJson(record, trace.records[at]));
+    return trace.records.at(-1)!.kind === 'end' && isSame ? played : undefined;
   } catch {
     // An altered record can hold anything.
     return undefined;

@@ -11,6 +11,17 @@ import {
 import { form, matchAny, type Form } from './form.ts';
 import type { Token } from './tokens.ts';
 
+/** Targets that only a run can resolve: the client that caused a fault's event, and the one that waits for its lock. */
+export const roles = { actor: 'them', next: 'the next in line' } as const;
+
+/** Joins the words of `the next in line` into one name. */
+export function withRoleTokens(tokens: readonly Token[]): readonly Token[] {
+  const at = tokens.findIndex((_, from) => textsOf(tokens.slice(from, from + 4)) === roles.next);
+  return at < 0 ? tokens : tokens.toSpliced(at, 4, { ...tokens[at]!, text: roles.next, to: tokens[at + 3]!.to });
+}
+
+const textsOf = (tokens: readonly Token[]): string => tokens.map(({ text }) => text).join(' ');
+
 /** A parsed fault, without its trigger. */
 export interface FaultSentence {
   type: FaultKind;

@@ -155,10 +155,10 @@ function parseAmount(tokens: readonly Token[]): Amount {
 function findCounter({ rest, least, most }: Amount): Counter | undefined {
   const phrase = rest.map(({ text }) => text).join(' ');
   const counter = counters.find(({ singular, plural }) => phrase === singular || phrase === plural);
-  // According to ZooKeeper there is never more than one, so an author who expects one means those that believe they are.
-  const isRival =
-    (counter?.id === 'holder' || counter?.id === 'leader') && least < 2 && (most < 2 || most === Infinity);
-  return isRival ? undefined : counter;
+  // `no leader` and `a leader` could be about any instant, or about the whole run.
+  const isVague =
+    (counter?.id === 'holder' || counter?.id === 'leader') && least < 2 && (most < 1 || most === Infinity);
+  return isVague ? undefined : counter;
 }
 
 /** The error for an expectation that names no counter and no participant. */

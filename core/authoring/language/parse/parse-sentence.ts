@@ -3,8 +3,8 @@ import { roundToMicros } from '../../../simulator/scenario/faults.ts';
 import { isNote, plainWords } from './quotes.ts';
 import { actionForms, type Action, isActionVerb } from './actions.ts';
 import { notUnderstood, ParseError, syntaxError } from './diagnostic.ts';
-import { parseEvent } from './events.ts';
-import { faultForms } from './faults.ts';
+import { parseTriggerEvent } from './events.ts';
+import { faultForms, withRoleTokens } from './faults.ts';
 import { isVerb, matchAny, withoutArticles } from './form.ts';
 import { checkAction, checkTokens, limits, tooManyParticipants, runTooLong } from './limits.ts';
 import { parseExpectation, isBound } from './parse-expectation.ts';
@@ -97,7 +97,7 @@ function parseTokens(line: string, tokens: readonly Token[], names: readonly str
   const when = colon === -1 ? undefined : parseTrigger(line, tokens.slice(0, colon));
   const body = tokens.slice(colon + 1);
   if (body.length === 0) throw syntaxError('What happens then?');
-  const fault = matchAny(faultForms, body);
+  const fault = matchAny(faultForms, withRoleTokens(body));
   if (fault) return { scheduled: { text: line.trim(), when: when ?? { atMs: 200 }, fault } };
   const setting = when ? undefined : matchAny(settingForms, body);
   if (!setting) return { declaration: parseDeclaration(line, body, when) };
@@ -109,8 +109,9 @@ function parseTokens(line: string, tokens: readonly Token[], names: readonly str
 function parseTrigger(line: string, tokens: readonly Token[]): Trigger {
   const [first, second, ...rest] = withoutArticles(tokens);
   if (first?.kind === 'time' && !second) return { atMs: first.value };
-  if (first?.text === 'when' && second) return { after: parseEvent(line, [second, ...rest]), byMs: 0 };
-  if (first?.kind === 'time' && second?.text === 'after') return { after: parseEvent(line, rest), byMs: first.value };
+  if (first?.text === 'when' && second) return { after: parseTriggerEvent(line, [second, ...rest]), byMs: 0 };
+  if (first?.kind === 'time' && second?.text === 'after')
+    return { after: parseTriggerEvent(line, rest), byMs: first.value };
   if (first?.kind === 'number' && !second) throw syntaxError(`${first.text} what? A time needs a unit`);
   throw notUnderstood(line);
 }

@@ -48,6 +48,8 @@ const spellings: readonly Hint[] = [
     /\b(?:quorum|majority)\b|\b(?:kill|crash|los[et])\w* (?:(?:\d|two|three) (?:of \w+ )?(?:servers|nodes)|server \d)/,
     'ZooKeeper’s “3 servers” lose their quorum with “kill server-1 and server-2”. Another service’s servers count as one, as in “kill the server for 20 s”. No lock or lead changes hands meanwhile',
   ],
+  [/^expect (?:no|an?) leader\b/, 'Name the moment, as in “expect nobody leads at 20 s” or “expect somebody leads”'],
+  [/^expect (?:no|an?) holder\b/, 'Name the moment, as in “expect nobody holds the lock at 20 s”'],
   [/^expect\b.*\b(?:forever|starves)\b/, 'An endless wait is written as in “expect bo never holds the lock”'],
   [
     /\blease[ _-]?time\b|\block\(\d+, ?timeunit/,

@@ -1,7 +1,7 @@
 /** Finds the form of the grammar that has the most in common with a sentence that doesn't parse. */
 import { actionForms } from '../parse/actions.ts';
 import type { ParseError } from '../parse/diagnostic.ts';
-import { counters, eventForms } from '../parse/events.ts';
+import { counters, eventForms, lockHarms, type Counter } from '../parse/events.ts';
 import { faultForms } from '../parse/faults.ts';
 import { inSingular, isVerb, withoutArticles } from '../parse/form.ts';
 import { settingForms } from '../parse/settings.ts';
@@ -24,8 +24,14 @@ function subjectOf(example: string): string {
 
 const actions = actionForms.map(({ example }) => `${subjectOf(example)} ${inSingular(example)}`);
 const events = eventForms.map(({ example }) => `${/open|close/.test(example) ? 'the breaker' : 'ana'} ${example}`);
-const counts = counters.filter(({ id }) => id !== 'holder' && id !== 'leader');
-const claims = [...events, ...counts.flatMap(({ singular, plural }) => [`no ${singular}`, `at most 2 ${plural}`])];
+
+/** People copy the nearest form, so none may allow what its author meant to forbid, as `at most 1 false leader` would. */
+function countsOf({ id, singular }: Counter): string[] {
+  if (id === 'holder' || id === 'leader') return [`at most 1 ${singular}`];
+  return lockHarms.some((harm) => harm === id) ? [`no ${singular}`] : [`no ${singular}`, `at most 1 ${singular}`];
+}
+
+const claims = [...events, ...counters.flatMap(countsOf)];
 
 const sampleNote = 'note at 3 s: Full GC';
 
@@ -93,5 +99,14 @@ export function nearestForm(sentence: string, error: ParseError, names: readonly
   });
   const best = Math.max(...scores);
   if (best === -Infinity) return isTrigger ? `when ${events[0]}: kill ana` : undefined;
-  return samples[scores.indexOf(best)]!.sentence;
+  return withLimitOf(sentence, samples[scores.indexOf(best)]!.sentence);
+}
+
+/** Keeps the author's upper limit in a sample that has one. */
+function withLimitOf(sentence: string, sample: string): string {
+  const limit = /\b(?:at most|no more than) (\d+) /i.exec(sentence)?.[1] ?? '1';
+  const counter = counters.find(({ singular }) => sample.includes(`at most 1 ${singular}`));
+  return counter && Number(limit) > 1
+    ? sample.replace(`at most 1 ${counter.singular}`, `at most ${limit} ${counter.plural}`)
+    : sample;
 }
