@@ -29,13 +29,19 @@ const mostInSequence = 10;
 /** A picture should fit on a screen. */
 const most = { rows: 16, notes: 6 };
 
-/** @param notes what else happened in the test. */
-export function callsPage({ run, setup, cutOffMs }: HostedRun, notes: Notes = []): string {
+/** @param notes what else happened in the test. @param failure why the test failed, unless this run failed it. */
+export function callsPage({ run, setup, cutOffMs }: HostedRun, notes: Notes = [], failure?: string): string {
   const { trace } = run!;
   const played = judgeCalls(trace, true, setup!.offsetMs);
   const shown = setup!.offsetMs === undefined ? textRun(played) : onTestClock({ ...played, cutOffMs }, notes);
   const view = ownRequestsOf(trace).size > mostInSequence ? 'timeline' : 'messages';
-  return steppablePage(staticView(shown, { view }), shown.lead);
+  if (failure === undefined || played.script.expects.length > 0)
+    return steppablePage(staticView(shown, { view }), shown.lead);
+  const sequence = (): Sequence => ({ ...shown.sequence(), outcome: undefined, claims: [] });
+  const title = `Requests to ${played.run!.whoIs(serviceIn(played))} during the test`;
+  const shownView = staticView({ ...shown, title, sequence }, { view });
+  const stops = shownView.stops.map((stop) => (stop.text.includes(shown.lead) ? { ...stop, text: failure } : stop));
+  return steppablePage({ ...shownView, title, stops }, failure);
 }
 
 /**
@@ -50,7 +56,7 @@ export function callsPicture(played: HostedRun, notes: Notes, failure: string | 
   const marked = [rows.findIndex(({ decisive }) => decisive), rows.findIndex(({ look }) => look === 'harm')];
   const focus = status === 'broken' ? marked.find((row) => row >= 0) : undefined;
   // Advice about a run that holds would distract from the failure.
-  const summary = status === 'holds' ? why.split(/(?<=\.) /)[0] : why;
+  const summary = status === 'holds' ? expectedPart(played) : why;
   const lines = [failure?.endsWith(why) ? undefined : failure, focus === undefined ? summary : undefined].flatMap(
     (line) => line ?? [],
   );
@@ -58,6 +64,11 @@ export function callsPicture(played: HostedRun, notes: Notes, failure: string | 
   const excerpt = { ...cropped(sequence, focus ?? rows.length, most.rows), outcome: undefined, claims };
   const title = focus !== undefined ? why : `Requests to ${played.run!.whoIs(serviceIn(played))} during the test`;
   return markupOf(svgFile(sequenceDrawings(excerpt)('wide'), { title, heading: title }));
+}
+
+/** The first sentence of a verdict that holds. Without an expectation, it would only say that nothing goes wrong. */
+function expectedPart(played: HostedRun): string | undefined {
+  return played.script.expects.length > 0 ? verdictOfCalls(played).why.split(/(?<=\.) /)[0] : undefined;
 }
 
 /** They may be sent to another process, which limits their size. */

@@ -36,6 +36,16 @@ test('assert tells the story, and saves a figure and a trace that the commands o
   expect([checked.exit, checked.stdout]).toEqual([1, expect.stringContaining(result.why)]);
   expect((await callZootrope('figure', trace, '--view', 'stage')).stdout).toContain('2 POST /pay');
 
+  const sortKeys = (_: string, value: unknown) =>
+    value?.constructor === Object
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => a.localeCompare(b)))
+      : value;
+  writeFileSync(
+    trace,
+    result.trace.replace(/.+/g, (line) => JSON.stringify(JSON.parse(line), sortKeys)),
+  );
+  expect(await callZootrope('check', trace)).toEqual(checked);
+
   writeFileSync(trace, result.trace.replaceAll('try-2', 'try-1'));
   expect((await callZootrope('check', trace)).stderr).toContain('altered');
 });

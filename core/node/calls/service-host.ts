@@ -1,3 +1,4 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TextRun } from '../../authoring/language/run.ts';
 
 export interface HostedRun extends TextRun {
@@ -9,6 +10,8 @@ export interface HostedRun extends TextRun {
 export interface ServiceHost {
   /** Verdicts and figures count their times from this one, in milliseconds since 1970. */
   startedAtMs: number;
+  /** The service handles a request only when this has resolved, so that the caller can't release its lock before it is judged. */
+  onRequest(request: IncomingMessage, response: ServerResponse): Promise<void> | undefined;
   /** Gets the run behind each verdict. */
   onJudged(played: HostedRun): void;
 }

@@ -6,6 +6,7 @@ import type { ServiceHost } from './service-host.ts';
 import type { TestService, TestServiceOptions } from './service/test-service.ts';
 import { checkService, demand, type WithFunctions } from './virtual/options.ts';
 
+/* oxlint-disable typescript/unified-signatures -- see the second overload. */
 /**
  * Serves the service of a text over HTTP, in real time from the first request.
  *
@@ -16,6 +17,15 @@ import { checkService, demand, type WithFunctions } from './virtual/options.ts';
  *
  * Rejects if the text or an option is invalid, or the port is taken.
  */
+export function startService<Service extends TestService & RequestList = TestService & RequestList>(
+  text: string,
+  options?: WithFunctions<TestServiceOptions>,
+): Promise<Service>;
+/** No call selects this overload. It lets a stub return a plain `TestService`, as `TestEnsemble.fault` explains. */
+export function startService<Service extends TestService & RequestList = TestService & RequestList>(
+  text: string,
+  options?: WithFunctions<TestServiceOptions>,
+): Promise<Service>;
 export function startService(
   text: string,
   options: WithFunctions<TestServiceOptions> = {},
@@ -38,10 +48,10 @@ export async function openService(
 }
 
 /** A text that expects nothing is only a backdrop for a test's own assertions, so a bad verdict is just a warning. */
-export async function failsOrWarns(text: string, { holds, why }: CallsResult): Promise<boolean> {
+export async function failsOrWarns(text: string, { holds, why }: CallsResult, hasOtherCheck = false): Promise<boolean> {
   const { parseText } = await import('../../authoring/language/parse/parse-text.ts');
   if (parseText(text).script.expects.length > 0) return !holds;
-  writeErr(`zootrope: the text has no “expect” line, so its verdict fails nothing. ${why}\n`);
+  if (!hasOtherCheck) writeErr(`zootrope: the text has no “expect” line, so its verdict fails nothing. ${why}\n`);
   return false;
 }
 

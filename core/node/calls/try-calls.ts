@@ -10,9 +10,12 @@ for (const patch of [...savedClockPatches(), savedSleepPatch]) patch();
 for (const patch of realTimeoutPatches) patch();
 syncBuiltinESMExports();
 
+const otherRuntimes: readonly string[] = ['Bun', 'Deno'];
+
 /** Runs patch the same globals, so they take turns. */
 let queue: Promise<unknown> = Promise.resolve();
 
+/* oxlint-disable typescript/unified-signatures -- see the second overload. */
 /**
  * Runs your client code against the service of a text, in virtual time.
  *
@@ -21,12 +24,28 @@ let queue: Promise<unknown> = Promise.resolve();
  *
  * Rejects if the text or an option is invalid, or timers are faked. Code that can't be judged gives the status `unknown`.
  */
+export function tryCalls<Result extends CallsResult & RequestList = CallsResult & RequestList>(
+  text: string,
+  create: CreateCaller,
+  options?: CallsOptions,
+): Promise<Result>;
+/** No call selects this overload. It lets a stub return a plain `CallsResult`, as `TestEnsemble.fault` explains. */
+export function tryCalls<Result extends CallsResult & RequestList = CallsResult & RequestList>(
+  text: string,
+  create: CreateCaller,
+  options?: CallsOptions,
+): Promise<Result>;
 export async function tryCalls(
   text: string,
   create: CreateCaller,
   options: CallsOptions = {},
 ): Promise<CallsResult & RequestList> {
   checkArguments(text, create, options);
+  const runtime = otherRuntimes.find((name) => name.toLowerCase() in process.versions);
+  if (runtime !== undefined)
+    throw new Error(
+      `tryCalls needs Node, whose async hooks tell your code from the rest; on ${runtime}, use startService`,
+    );
   const outer = scopeOf()?.sandbox;
   if (outer) {
     const reason = 'tryCalls cannot run inside another tryCalls; call them one after the other';

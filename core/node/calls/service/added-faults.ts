@@ -1,6 +1,8 @@
 /** Faults that a test injects become lines of the text, so that the trace replays without the test. */
 import { shortestKillMs } from '../../../authoring/language/build/check-overload.ts';
 import { participantsOf } from '../../../authoring/language/build/participants.ts';
+import { objectOf } from '../../../authoring/language/parse/actions.ts';
+import { typedName } from '../../../authoring/language/parse/spellings.ts';
 import { parseFaultSentence } from '../../../authoring/language/parse/faults.ts';
 import { parseText } from '../../../authoring/language/parse/parse-text.ts';
 import { ParseError } from '../../../authoring/language/parse/diagnostic.ts';
@@ -20,22 +22,36 @@ export interface AddedFault {
   duration: 'none' | 'optional' | 'required';
 }
 
-/** Times count from `nowMs`. @throws {UsageError} */
-export function readFaults(text: unknown, nowMs: number): AddedFault[] {
-  const lines = typeof text === 'string' && text.length <= limits.characters ? normalizedLines(text) : [];
-  const sentences = splitSentences(lines.filter((line) => !line.startsWith('#')));
-  if (sentences.length === 0) throw notAFault(text);
-  return sentences.map((sentence) => readFault(sentence.text, nowMs));
+/** A caller and its service, as their text spells them. */
+export interface CallEnds {
+  caller: string;
+  service: string;
 }
 
-function readFault(sentence: string, nowMs: number): AddedFault {
+export function callEndsOf(text: string): CallEnds {
+  const { script } = parseText(text);
+  const { clients, names } = participantsOf(script);
+  const service = objectOf(clients[0]!.actions.find(({ does }) => does === 'call' || does === 'pay'))!;
+  return { caller: typedName(names[0]!, script), service: typedName(service, script) };
+}
+
+/** Times count from `nowMs`. @throws {UsageError} */
+export function readFaults(text: unknown, nowMs: number, ends: CallEnds): AddedFault[] {
+  const lines = typeof text === 'string' && text.length <= limits.characters ? normalizedLines(text) : [];
+  const sentences = splitSentences(lines.filter((line) => !line.startsWith('#')));
+  if (sentences.length === 0) throw notAFault(text, ends);
+  return sentences.map((sentence) => readFault(sentence.text, nowMs, ends));
+}
+
+function readFault(sentence: string, nowMs: number, ends: CallEnds): AddedFault {
   const tokens = tokenize(sentence);
-  if (findPeriod(tokens)) throw notAFault(sentence);
+  if (findPeriod(tokens)) throw notAFault(sentence, ends);
   const [delay] = tokens[0]?.kind === 'time' && tokens[1]?.text === ':' ? tokens.splice(0, 2) : [];
   const [word, length] = tokens.at(-2)?.text === 'for' && tokens.at(-1)!.kind === 'time' ? tokens.splice(-2) : [];
   const what = sentence.slice(tokens[0]?.from, word?.from).trim();
   const [standsAlone, canLast] = [isFault(what), isFault(`${what} for 1 s`)];
-  if (tokens.some(({ text }) => text === ':') || !(canLast || (standsAlone && !length))) throw notAFault(sentence);
+  if (tokens.some(({ text }) => text === ':') || !(canLast || (standsAlone && !length)))
+    throw notAFault(sentence, ends);
   const fromMs = nowMs + (delay?.value ?? 0);
   const duration = !canLast ? 'none' : standsAlone ? 'optional' : 'required';
   return { what, fromMs, toMs: fromMs + (length?.value ?? Infinity), duration };
@@ -54,9 +70,26 @@ function isFault(text: string): boolean {
   }
 }
 
-function notAFault(given: unknown): UsageError {
-  const examples = '"kill the bank", "2 s: the bank takes 3 s for 5 s" or "the bank fails 100 % of calls"';
-  return new UsageError(`a fault is a sentence such as ${examples}, not ${formatValue(given)}`);
+function notAFault(given: unknown, ends: CallEnds): UsageError {
+  return new UsageError(`a fault is a sentence such as ${examplesFor(String(given), ends)}, not ${formatValue(given)}`);
+}
+
+/** @returns faults that work, in quotes: the one that the given words point to, or else one of each kind. */
+export function examplesFor(given: string, { caller, service }: CallEnds): string {
+  const status = /\b[45]\d\d\b(?! ?(?:m?s|sec|min|calls?|%))/.exec(given)?.[0];
+  const failure = `${service} fails the next call with ${status ?? 500}`;
+  const lostReply = `drop the next message from ${service} to ${caller}`;
+  if (status !== undefined) return `"${failure}"`;
+  if (/\blose a request\b/.test(given)) return `"drop the next message from ${caller} to ${service}"`;
+  if (/\blose a reply\b/.test(given)) return `"${lostReply}"`;
+  const lateReply = `delay the next message from ${service} to ${caller} by 5 s`;
+  return `"kill ${service}", "pause ${service} for 5 s", "2 s: ${service} takes 3 s for 5 s", "${failure}", "${lostReply}" or "${lateReply}"`;
+}
+
+/** @returns the same delay, ending sooner. */
+export function withDelay(fault: AddedFault, delayMs: number): AddedFault {
+  const by = tokenize(fault.what).findLast(({ text }) => text === 'by')!;
+  return { ...fault, what: `${fault.what.slice(0, by.to)} ${Math.ceil(delayMs)} ms` };
 }
 
 export function earliestEndMs({ what, fromMs }: AddedFault, text: string): number {

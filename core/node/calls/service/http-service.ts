@@ -31,6 +31,7 @@ interface ServiceParts {
   port: ServicePort;
   clients: LocalClients;
   bodies: SuccessBodies;
+  host: ServiceHost | undefined;
 }
 
 /** @throws {CallsTextError | PortError} */
@@ -47,7 +48,7 @@ export async function httpService(
     port.setOpen(clock.hasStarted ? run.downForMs === 0 : run.downForMs < Infinity),
   );
   const clients = watchClients(run, clock, port);
-  const parts = { run, clock, port, clients, bodies: new SuccessBodies(options) };
+  const parts = { run, clock, port, clients, bodies: new SuccessBodies(options), host };
   loopback.server.on('request', (request, response) => void serve(request, response, parts, options));
   refuseOtherProtocols(loopback.server, (why) => run.noteRefusal(why));
   clock.now();
@@ -128,7 +129,7 @@ async function inject(faults: string, { run, clock, port }: ServiceParts): Retur
 async function serve(
   request: IncomingMessage,
   response: ServerResponse,
-  { run, clock, clients, bodies }: ServiceParts,
+  { run, clock, clients, bodies, host }: ServiceParts,
   { chunks, lostAs }: WithFunctions<TestServiceOptions>,
 ): Promise<void> {
   // Reading it now keeps it available after a reset.
@@ -140,8 +141,10 @@ async function serve(
     return sendAndClose({ status, body: { error: { message: `zootrope: ${message}` } } }, request, response);
   };
   try {
+    const judged = host?.onRequest(request, response);
     const read = await readRequest(request, run.log, bodies.dependOnRequest);
     noteRead();
+    if (judged) await judged;
     if (!read) return await refuse(413, `its body is larger than ${largestBodyMb} MB`);
     const { logged, hasBody, wantsStream } = read;
     if (wantsStream && !chunks) return await refuse(400, `it ${noChunks}`);
@@ -151,7 +154,9 @@ async function serve(
     clock.now(() => {
       if (run.downForMs > 0) return run.missed(served);
       const abort = run.request(served);
-      response.once('close', () => clock.now(abort));
+      // The caller may have hung up while its request was being judged.
+      if (response.closed) abort();
+      else response.once('close', () => clock.now(abort));
     });
   } catch (error) {
     // An upload that breaks off never reaches the service.

@@ -173,3 +173,31 @@ test('a call whose second page fails is not taken for a success', () => {
   expect([send({ label: 'list' }), verdict(true).status]).toEqual([503, 'unknown']);
   expect([send({ label: 'list' }), verdict(true).status]).toEqual([200, 'holds']);
 });
+
+test.each(['app calls api', 'app pays api'])('%s: healing releases a reply that another has overtaken', (text) => {
+  const { run, send } = served(text);
+  const heal = run.addFaults('delay the next message from api to app by 5 min');
+  let status: number | undefined;
+  const answer = new HttpAnswer({ writeHead: (sent) => (status = sent), write() {}, end() {} }, {});
+  run.request({ method: 'POST', path: '/', answer });
+  run.advanceTo(500);
+  expect([send(), status]).toEqual([200, undefined]);
+  heal();
+  send();
+  expect(status).toBe(200);
+});
+
+test.each([
+  ['stripe returns 500', 'stripe fails the next call with 500'],
+  ['stripe fails with 429', 'stripe fails the next call with 429'],
+  ['cut stripe', 'drop the next message from stripe to billing'],
+  ['lose a request from billing', 'drop the next message from billing to stripe'],
+])('every fault that the refusal of “%s” offers works', async (sentence, nearest) => {
+  const add = (fault: string) => served('billing pays stripe').run.addFaults(fault);
+  const refusal = await Promise.resolve(sentence)
+    .then(add)
+    .then(() => '', String);
+  const offered = [...refusal.matchAll(/"([^"]+)"/g)].map(([, fault]) => fault!);
+  expect(offered).toContain(nearest);
+  for (const fault of offered) expect(() => add(fault)).not.toThrow();
+});

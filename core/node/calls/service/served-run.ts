@@ -1,19 +1,30 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ownRequestsOf } from '../../../analysis/facts/requests.ts';
-import type { Interval } from '../../../analysis/facts/steps.ts';
+import { recordsOfKind, type Interval } from '../../../analysis/facts/steps.ts';
 import type { CallsEvent, CallsRun } from '../../../authoring/language/own-code/calls-run.ts';
 import { CallsTextError } from '../../../authoring/language/own-code/parse-calls.ts';
 import { judgeCalls, openCalls, withOwnCode } from '../../../authoring/language/own-code/play-calls.ts';
+import { parseFaultSentence } from '../../../authoring/language/parse/faults.ts';
+import { tokenize } from '../../../authoring/language/parse/tokens.ts';
 import { limits } from '../../../authoring/language/parse/limits.ts';
 import { idOfName } from '../../../authoring/language/parse/quotes.ts';
 import type { TextRun } from '../../../authoring/language/run.ts';
 import { suggestOrList } from '../../../text/did-you-mean.ts';
 import { formatValue } from '../../client/arguments.ts';
 import { UsageError } from '../../../text/usage-error.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
 import type { HttpAnswer } from '../http-answer.ts';
 import { RequestLog, type ServiceRequest } from '../request-log.ts';
 import { SentBodies } from '../sent-bodies.ts';
-import { earliestEndMs, readFaults, withFaults, type AddedFault } from './added-faults.ts';
+import {
+  callEndsOf,
+  earliestEndMs,
+  examplesFor,
+  readFaults,
+  withDelay,
+  withFaults,
+  type AddedFault,
+} from './added-faults.ts';
 import { blindSpots, type ServedCall } from './blind-spots.ts';
 
 export interface ServedAttempt {
@@ -140,11 +151,16 @@ export class ServedRun {
 
   /** @returns a function that heals them, and says how many milliseconds that will take. @throws {UsageError} */
   addFaults(text: unknown): () => number {
-    const added = readFaults(text, this.#nextInstant());
+    const ends = callEndsOf(this.#text);
+    const added = readFaults(text, this.#nextInstant(), ends);
     try {
       this.#rewrite([...this.#faults, ...added]);
     } catch (error) {
-      throw error instanceof CallsTextError ? new UsageError(`${formatValue(text)}: ${error.reason}`) : error;
+      if (!(error instanceof CallsTextError)) throw error;
+      // A list of faults without their sentences wouldn't help here.
+      const isUnsupported = error.code === 'invalid-fault';
+      const reason = isUnsupported ? `that can’t happen here; try ${examplesFor(String(text), ends)}` : error.reason;
+      throw new UsageError(`${formatValue(text)}: ${reason}`);
     }
     return () => Math.max(0, ...added.splice(0).map((fault) => this.#heal(fault)));
   }
@@ -257,6 +273,12 @@ export class ServedRun {
   #heal(fault: AddedFault): number {
     const atMs = this.#nextInstant();
     const others = this.#faults.filter((other) => other !== fault);
+    const held = this.#heldBy(fault);
+    if (held) {
+      const shorter = withDelay(fault, Math.min(held.delayMs, atMs - held.sentMs));
+      this.#rewrite(this.#faults.map((other) => (other === fault ? shorter : other)));
+      return 0;
+    }
     if (atMs <= fault.fromMs || (fault.duration === 'none' && this.#isSameWith(others))) {
       this.#flaw ??= `“${fault.what}” was healed before it happened.`;
       this.#rewrite(others);
@@ -266,6 +288,19 @@ export class ServedRun {
     const toMs = Math.max(atMs, earliestEndMs(fault, withFaults(this.#text, this.#faults)));
     this.#rewrite(this.#faults.map((other) => (other === fault ? { ...fault, toMs } : other)));
     return toMs - atMs;
+  }
+
+  /** @returns undefined unless the fault is a delay, and its message has been sent. */
+  #heldBy({ what, fromMs }: AddedFault): { sentMs: number; delayMs: number } | undefined {
+    const { type, targets = [], forMs: delayMs, nth = 1 } = parseFaultSentence(tokenize(what)) ?? {};
+    if (type !== 'delay') return undefined;
+    // The service has another name in the trace, but is the only end that isn't a caller.
+    const callersAt = (ends: readonly string[]): number[] => ends.map((end) => this.#run.callers.indexOf(end));
+    const sent = recordsOfKind(this.#run.end(), 'send').filter(
+      ({ actor, to, atMs }) =>
+        atMs >= fromMs && isDeepStrictEqual(callersAt([actor, to].map(participantOf)), callersAt(targets)),
+    )[nth - 1];
+    return sent && { sentMs: sent.atMs, delayMs: delayMs! };
   }
 
   #isSameWith(faults: readonly AddedFault[]): boolean {
