@@ -8,10 +8,14 @@
  */
 import { createRequire } from 'node:module';
 import type * as Playwright from 'playwright/test';
+import type { RequestList } from './calls/request-log.ts';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
 import { failsOrWarns, isRightlyUnused, openService } from './calls/start-service.ts';
 import type { WithFunctions } from './calls/virtual/options.ts';
-import { testReport, type TestReport } from './report/test-report.ts';
+import { requestForwarder, type RequestForwarder } from './playwright/forward-requests.ts';
+import { readZooOptions, withOwnFixtures, type Extensible } from './playwright/own-fixtures.ts';
+import type { ExtendedTest, Runner } from './playwright/runner.ts';
+import { testReport, type TestReport } from './playwright/test-report.ts';
 import {
   openEnsemble,
   warnOfNotes,
@@ -25,7 +29,9 @@ import type { TestFault } from './serve/trial/outcome.ts';
 import { missedFaults, notesOn } from './serve/trial/trial.ts';
 import { takeTurn, type TestTurn } from './serve/turns/take-turn.ts';
 import { PortError } from './wire/port-error.ts';
-import { writeErr } from './wire/terminal.ts';
+import { withVisibleControls, writeErr } from './wire/terminal.ts';
+
+export { zooConfig, type ZooConfig, type ZooConfigOptions } from './playwright/zoo-config.ts';
 
 export interface ZooFixtures {
   /** The options of `startEnsemble`. Set them with `test.use`, or under `use` in the configuration. */
@@ -48,29 +54,61 @@ export interface ZooServiceFixtures {
 
 const playwright = loadPlaywright();
 
-export const expect: typeof Playwright.expect = playwright.expect;
+export const expect: Runner['expect'] = playwright.expect;
 
 type Fixtures = ZooFixtures & ZooServiceFixtures;
 
-type TestWith<Added extends object> = ReturnType<typeof Playwright.test.extend<Added>>;
+type TestWith<Added extends object> = ExtendedTest<Added>;
 
 /** Only `use` is typed to take functions, since programs read the fixture's `chunks` as an array. */
 type SettableFixtures = Omit<Fixtures, 'zooServiceOptions'> & {
   zooServiceOptions: (WithFunctions<TestServiceOptions> & { text: string }) | undefined;
 };
 
-interface InternalFixtures {
-  _zooTurn: TestTurn | undefined;
-  _zooReport: TestReport;
-  _zooShared: TestEnsemble | undefined;
+/** Our own service always lists its requests. A project's replacement for it need not. */
+type GivenFixtures = Omit<Fixtures, 'zooService'> & { zooService: TestService & RequestList };
+
+/** What the fixtures of one test, or of one `beforeAll` or `afterAll`, share. */
+interface TestScope {
+  testInfo: Playwright.TestInfo;
+  report: TestReport;
+  /** False in those hooks. It is known only once all automatic fixtures have run. */
+  isTest: boolean;
+  /** Set if the test has an ensemble. */
+  requests?: RequestForwarder;
 }
 
-const zooTest: TestWith<Fixtures> = playwright.test.extend<Fixtures & InternalFixtures>({
+interface InternalFixtures {
+  _zooControl: string | undefined;
+  _zooTurn: TestTurn | undefined;
+  _zooScope: TestScope;
+  /** Undefined if `zooOptions` may be computed only for a test that asks for `zoo`. */
+  _zooSharedOptions: TestEnsembleOptions | undefined;
+  _zooShared: TestEnsemble | undefined;
+  _zooInTest: undefined;
+}
+
+type AllFixtures = Playwright.Fixtures<
+  Fixtures & InternalFixtures,
+  object,
+  Playwright.PlaywrightTestArgs,
+  Playwright.PlaywrightWorkerArgs
+>;
+
+const serverFixtures: AllFixtures = {
   zooServer: [undefined, { option: true }],
+  // An object is a project's own fixture of that name.
+  _zooControl: [
+    ({ zooServer }, use) => use(Object(zooServer) === zooServer ? undefined : zooServer),
+    { scope: 'test', box: true },
+  ],
+};
+
+const fixtures: AllFixtures = {
   _zooTurn: [
-    async ({ zooServer }, use, testInfo) => {
-      if (zooServer === undefined || zooServer === '') return use(undefined);
-      const turn = await takeTurn(zooServer);
+    async ({ _zooControl }, use, testInfo) => {
+      if (_zooControl === undefined || _zooControl === '') return use(undefined);
+      const turn = await takeTurn(_zooControl);
       for (const name of turn.missing)
         warn(testInfo, `${name} has not reconnected to ZooKeeper since the faults of the previous test`);
       await use(turn);
@@ -82,95 +120,145 @@ const zooTest: TestWith<Fixtures> = playwright.test.extend<Fixtures & InternalFi
   ],
   // A page opens and closes within the turn, even if somebody else's automatic fixture asks for it first.
   context: [({ _zooTurn, context }, use) => use(context), { scope: 'test', box: true }],
-  _zooReport: [
+  _zooScope: [
     async ({ _zooTurn }, use, testInfo) => {
-      const report = testReport(testInfo);
-      await use(report);
-      await report.attach();
+      const scope: TestScope = { testInfo, report: testReport(testInfo), isTest: false };
+      await use(scope);
+      if (_zooTurn && scope.isTest && !scope.requests)
+        warn(testInfo, 'zooOptions is computed from other fixtures, so it applies only to tests that ask for zoo');
+      await scope.report.attach();
     },
     // Its own timeout, so that a test with a short one still gets its pictures.
     { box: true, timeout: 60_000 },
   ],
+  // Playwright sets up an ordinary automatic fixture for tests, and not for `beforeAll` or `afterAll`.
+  _zooInTest: [
+    ({ _zooScope }, use) => {
+      _zooScope.isTest = true;
+      return use(undefined);
+    },
+    { auto: true, box: true },
+  ],
   zooOptions: [{}, { option: true }],
+  _zooSharedOptions: [readZooOptions as never, { box: true }],
   // A shared ensemble's checks also apply to tests that don't ask for `zoo`.
   _zooShared: [
-    async ({ _zooTurn, zooOptions, _zooReport }, use, testInfo) => {
-      if (!_zooTurn) return use(undefined);
-      const verdict = await useAndJudge(await _zooTurn.open(zooOptions), use, testInfo, _zooReport);
-      if (verdict) warnOfNotes(verdict);
-    },
+    async ({ _zooTurn, _zooSharedOptions, _zooScope }, use) =>
+      _zooTurn && _zooSharedOptions ? useShared(_zooTurn, _zooSharedOptions, use, _zooScope) : use(undefined),
     { auto: true, box: true, timeout: 60_000 },
   ],
-  zoo: async ({ zooOptions, _zooShared, _zooReport }, use, testInfo) => {
+  zoo: async ({ zooOptions, _zooTurn, _zooShared, _zooScope }, use) => {
     if (_zooShared) return use(_zooShared);
-    const ensemble = await openEnsemble(zooOptions).catch(adviseOnPort('zooOptions', false));
-    await useAndJudge(ensemble, use, testInfo, _zooReport);
+    if (_zooTurn) return useShared(_zooTurn, zooOptions, use, _zooScope);
+    const ensemble = await openEnsemble(zooOptions, true).catch(adviseOnPort('zooOptions', false));
+    await useAndJudge(ensemble, zooOptions, use, _zooScope);
   },
   zooServiceOptions: [undefined, { option: true }],
-  zooService: async ({ zooServiceOptions, _zooTurn, _zooReport }, use, testInfo) => {
+  zooService: async ({ zooServiceOptions, _zooTurn, _zooScope }, use, testInfo) => {
     if (zooServiceOptions?.text === undefined)
       throw new Error("zooService needs a text: test.use({ zooServiceOptions: { text: 'shop pays the bank' } })");
     const { text, ...options } = zooServiceOptions;
-    const service = await openService(text, options, _zooReport).catch(
+    const service = await openService(text, options, _zooScope.report).catch(
       adviseOnPort('zooServiceOptions', _zooTurn !== undefined),
     );
     let seenStatus: string | undefined;
+    const faults = new Set<string>();
     await use({
       ...service,
-      fault: faultsAsSteps(service.fault),
+      fault: faultsAsSteps(service.fault, faults),
       async verdict() {
         const verdict = await service.verdict();
         seenStatus = verdict.status;
         return verdict;
       },
     });
+    const open = _zooScope.requests?.openRequest();
     await service.close();
+    if (open !== undefined && testInfo.status === 'passed')
+      warn(
+        testInfo,
+        `The test ended while ${open} had no answer, so its check didn't see what the app does next. Wait for the app to finish`,
+      );
+    warnOfHookFaults(faults, _zooScope);
     if (testInfo.status === 'skipped') return;
     const verdict = await service.verdict();
     // One text serves all the tests of a shared backend, including those in which it gives up before it calls.
     const isUnused = _zooTurn !== undefined && (await isRightlyUnused(text, verdict));
     if (isUnused) testInfo.annotations.push({ type: 'zootrope-service', description: verdict.why });
     const failsTest =
-      !verdict.holds && !isUnused && verdict.status !== seenStatus && (await failsOrWarns(text, verdict));
-    _zooReport.addService({ verdict, failsTest });
+      !verdict.holds &&
+      !isUnused &&
+      verdict.status !== seenStatus &&
+      (await failsOrWarns(text, verdict, _zooScope.requests?.isJudged));
+    _zooScope.report.addService({ verdict, failsTest });
   },
-});
+};
 
-export const test = zooTest as Pick<TestWith<SettableFixtures>, 'use'> & TestWith<Fixtures>;
+function createTest(hasZooServer: boolean): Extensible {
+  const withoutServer = { _zooControl: [undefined, { box: true }] };
+  return (playwright.test as Extensible).extend({ ...(hasZooServer ? serverFixtures : withoutServer), ...fixtures });
+}
+
+type ZooTest = Pick<TestWith<SettableFixtures>, 'use'> & TestWith<GivenFixtures> & Pick<TestWith<Fixtures>, 'extend'>;
+
+export const test = withOwnFixtures(createTest) as ZooTest;
+
+type UseZoo = (zoo: TestEnsemble) => Promise<void>;
+
+async function useShared(turn: TestTurn, options: TestEnsembleOptions, use: UseZoo, scope: TestScope): Promise<void> {
+  const verdict = await useAndJudge(await turn.open(options), options, use, scope);
+  if (verdict) warnOfNotes(verdict);
+}
 
 /** Runs the test. @returns its verdict, unless it was skipped. @throws if that fails the test. */
 async function useAndJudge(
-  { zoo, review, draw }: OpenEnsemble,
-  use: (zoo: TestEnsemble) => Promise<void>,
-  testInfo: Playwright.TestInfo,
-  report: TestReport,
+  ensemble: OpenEnsemble,
+  options: TestEnsembleOptions,
+  use: UseZoo,
+  scope: TestScope,
 ): Promise<TestVerdict | undefined> {
+  const { zoo, review, draw } = ensemble;
+  const { testInfo, report } = scope;
+  const requests = requestForwarder(ensemble, options);
+  const faults = new Set<string>();
+  scope.requests = requests;
+  report.forwardRequests(requests.onRequest);
   let lastSeen: TestVerdict | undefined;
   await use({
     ...zoo,
-    fault: faultsAsSteps(zoo.fault),
+    fault: faultsAsSteps(zoo.fault, faults),
     async verdict() {
+      await requests.done();
       lastSeen = await zoo.verdict();
       return structuredClone(lastSeen);
     },
   });
-  await zoo.close();
+  report.forwardRequests(() => undefined);
+  await requests.done().finally(zoo.close);
+  warnOfHookFaults(faults, scope);
   if (testInfo.status === 'skipped') return undefined;
   const { verdict, coverage } = await review();
   const failsTest = hasUnseenFailure({ verdict, coverage }, lastSeen);
   const hasPassed = testInfo.status === 'passed';
-  if (hasPassed && !failsTest && !lastSeen && coverage === 'doubtful')
+  const isInDoubt = coverage === 'doubtful' || (!verdict.holds && notesOn({ claims: verdict.claims }).length > 0);
+  if (hasPassed && !failsTest && !lastSeen && isInDoubt)
     warn(testInfo, verdict.why, `“${testInfo.title}” passes, but its check proves nothing. `);
   else
     for (const description of notesOn(hasPassed ? { claims: verdict.claims } : verdict))
-      testInfo.annotations.push({ type: 'zootrope', description });
+      testInfo.annotations.push({ type: 'zootrope', description: withVisibleControls(description) });
   report.addZoo({ verdict, failsTest, draw });
   return verdict;
 }
 
+/** @param faults those that weren't healed. */
+function warnOfHookFaults(faults: ReadonlySet<string>, { testInfo, isTest }: TestScope): void {
+  for (const fault of isTest ? [] : faults)
+    warn(testInfo, `“${fault}” ends with its beforeAll or afterAll hook, so no test gets it. Make it in beforeEach`);
+}
+
 function warn(testInfo: Playwright.TestInfo, description: string, lead = ''): void {
   writeErr(`zootrope: ${lead}${description}\n`);
-  testInfo.annotations.push({ type: 'zootrope', description });
+  testInfo.annotations.push({ type: 'zootrope', description: withVisibleControls(description) });
 }
 
 function adviseOnPort(option: string, takesTurns: boolean): (error: unknown) => never {
@@ -192,10 +280,18 @@ function hasUnseenFailure(
 }
 
 /** Makes a fault and its healing steps of the report. A boxed step points at the test's line, not at this file. */
-function faultsAsSteps<Fault extends TestFault>(inject: (text: string) => Promise<Fault>): typeof inject {
+function faultsAsSteps<Fault extends TestFault>(
+  inject: (text: string) => Promise<Fault>,
+  unhealed: Set<string>,
+): typeof inject {
   return async (text) => {
     const fault = await test.step(`Fault: ${text}`, () => inject(text), { box: true });
-    return { ...fault, heal: () => test.step(`Heal: ${text}`, () => fault.heal(), { box: true }) };
+    unhealed.add(text);
+    const heal = (): Promise<void> => {
+      unhealed.delete(text);
+      return test.step(`Heal: ${text}`, () => fault.heal(), { box: true });
+    };
+    return { ...fault, heal };
   };
 }
 

@@ -1,10 +1,11 @@
-/** Runs a copy of docs/examples/playwright as its user would. */
+/** Runs a copy of a Playwright project as its user would. */
 import { spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { JSONReport, JSONReportSuite, JSONReportTestResult } from 'playwright/types/testReporter';
-import { lastingPort } from '../servers/free-port.ts';
+import { lastingPort, lastingPorts } from '../servers/free-port.ts';
 
 export type TitledResult = JSONReportTestResult & { title: string };
 
@@ -13,13 +14,14 @@ export function outsidePlaywright(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(PW|PLAYWRIGHT_JSON|TEST_)/.test(name)));
 }
 
-/** Edits the project's configurations. @param use further options for its tests. */
+/** Edits the configurations of docs/examples/playwright. @param use further options for its tests. */
 export async function useFreePorts(folder: string, use: object): Promise<void> {
-  for (const name of ['playwright.config.js', 'parallel.config.js']) {
-    let config = readFileSync(join(folder, name), 'utf8');
-    for (const port of new Set(config.match(/\b418\d\b/g)))
-      config = config.replace(new RegExp(`\\b${port}\\b`, 'g'), String(await lastingPort()));
-    writeFileSync(join(folder, name), config.replace('use: {', `use: { ...${JSON.stringify(use)},`));
+  const [first, second] = [await lastingPorts(4), await lastingPorts(4)];
+  for (const name of ['playwright.config.ts', 'parallel.config.ts']) {
+    const config = readFileSync(join(folder, name), 'utf8')
+      .replace(/\b41([89])(\d)\b/g, (_, ten, offset) => String((ten === '8' ? first : second) + Number(offset)))
+      .replace('use: {', `use: { ...${JSON.stringify(use)},`);
+    writeFileSync(join(folder, name), config);
   }
 }
 
@@ -32,6 +34,27 @@ export async function runPlaywright(folder: string, args: string[], env: object 
   const { suites, errors } = JSON.parse(stdout) as JSONReport;
   if (errors[0]) throw new Error(`${errors[0].message}\n${stderr}`);
   return suites.flatMap(resultsIn);
+}
+
+/** Runs a folder of e2e/fixtures/playwright against this checkout's build, with a shared ensemble at `$ZOO_SERVER`. */
+export async function runFixtureProject(name: string): Promise<{ results: TitledResult[]; remove: () => void }> {
+  const root = join(import.meta.dirname, '../..');
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-project-'));
+  cpSync(join(root, 'e2e/fixtures/playwright', name), folder, { recursive: true });
+  mkdirSync(join(folder, 'node_modules'));
+  symlinkSync(root, join(folder, 'node_modules/zootrope'));
+  symlinkSync(join(root, 'node_modules/playwright'), join(folder, 'node_modules/playwright'));
+  const port = await lastingPort();
+  const server = `http://127.0.0.1:${port}`;
+  const command = `node node_modules/zootrope/dist/core/node/cli.js serve --port 0 --control ${port}`;
+  const config = {
+    build: { external: ['**/dist/**'] },
+    expect: { timeout: 60_000 },
+    webServer: { command, url: `${server}/state` },
+  };
+  writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
+  const results = await runPlaywright(folder, [], { ZOO_SERVER: server });
+  return { results, remove: () => rmSync(folder, { recursive: true }) };
 }
 
 function resultsIn({ specs, suites = [] }: JSONReportSuite): TitledResult[] {

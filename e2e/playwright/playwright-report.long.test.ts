@@ -1,30 +1,13 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { runPlaywright, type TitledResult } from './playwright-project.ts';
-import { lastingPort } from '../servers/free-port.ts';
+import { runFixtureProject, type TitledResult } from './playwright-project.ts';
 
-const root = join(import.meta.dirname, '../..');
 let results: TitledResult[] = [];
 
 beforeAll(async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'zootrope-report-'));
-  cpSync(join(root, 'e2e/fixtures/playwright/failures'), folder, { recursive: true });
-  mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(root, join(folder, 'node_modules/zootrope'));
-  symlinkSync(join(root, 'node_modules/playwright'), join(folder, 'node_modules/playwright'));
-  const port = await lastingPort();
-  const server = `http://127.0.0.1:${port}`;
-  const command = `node node_modules/zootrope/dist/core/node/cli.js serve --port 0 --control ${port}`;
-  const config = {
-    build: { external: ['**/dist/**'] },
-    expect: { timeout: 60_000 },
-    webServer: { command, url: `${server}/state` },
-  };
-  writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
-  results = await runPlaywright(folder, [], { ZOO_SERVER: server });
-  return () => rmSync(folder, { recursive: true });
+  const project = await runFixtureProject('failures');
+  results = project.results;
+  return project.remove;
 }, 240_000);
 
 function resultOf(title: string): TitledResult {
@@ -85,4 +68,10 @@ test.each(['late write', 'no rival'])('both pictures show the expiry inside the 
 test('of an earlier turn, a picture shows only the lock that is still held', () => {
   expect(pictures('no rival')[0]).toContain('Has held /locks/7 since before the test');
   expect(pictures('no rival')[0]).not.toMatch(/queues|\/locks\/1/);
+});
+
+test('a failed test’s picture and page never say that nothing goes wrong', () => {
+  const drawn = ['image/svg+xml', 'text/html'].flatMap((type) => attached('own assertion, no expectation', type));
+  expect(drawn.join()).toContain('The test failed');
+  expect(drawn.join()).not.toContain('Nothing goes wrong');
 });

@@ -1,7 +1,9 @@
 import { noSession, pingXid, type ClientMessage, type ConnectResponse, type Request } from '../../zk/messages.ts';
 import { isProbe } from '../../zk/probe.ts';
+import type { Ports } from '../wire/socket-owners.ts';
 
 interface Link {
+  ports: Ports | undefined;
   server: string;
   close(): void;
   /** Absent until the client has resumed a session or been granted one. */
@@ -50,9 +52,9 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
   return {
     pass,
     /** @param close closes the client's socket. @returns false if the connection is refused. */
-    accept(server: string, connection: string, close: () => void): boolean {
+    accept(server: string, connection: string, close: () => void, ports?: Ports): boolean {
       if (refused.has(server)) close();
-      else links.set(connection, { server, close, probes: new Set() });
+      else links.set(connection, { server, close, ports, probes: new Set() });
       return links.has(connection);
     },
     toServer(connection: string, message: ClientMessage, deliver: () => void): void {
@@ -88,6 +90,11 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
     },
     isConnected: (session: string): boolean =>
       [...links.values()].some((link) => link.session === session && link.isEstablished && !link.isClosed),
+    /** The connections that have a session. */
+    connections: (): (Ports & { session: string })[] =>
+      [...links.values()].flatMap(({ session, isEstablished, ports }) =>
+        isEstablished ? { ...ports, session: session! } : [],
+      ),
     /** Holds back traffic in both directions, on new connections too. `release` delivers it in order. */
     hold: (session: string) => void held.set(session, held.get(session) ?? []),
     release(session: string): void {

@@ -77,10 +77,10 @@ export async function serve(
 function reachedThrough(network: ClientNetwork, ensemble: WallClockEnsemble, socketOf: OutletOf): WallClockEnsemble {
   return {
     ...ensemble,
-    accepted(server, connection, address) {
+    accepted(server, connection, address, ports) {
       const close = () => socketOf(connection)?.close();
       if (!ensemble.isUp(server)) close();
-      else if (network.accept(server, connection, close)) ensemble.accepted(server, connection, address);
+      else if (network.accept(server, connection, close, ports)) ensemble.accepted(server, connection, address);
     },
     receive: (server, connection, message) =>
       network.toServer(connection, message, () => ensemble.receive(server, connection, message)),

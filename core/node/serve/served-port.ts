@@ -64,7 +64,7 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
       traffic: totals,
     });
     open.set(id, connection);
-    ensemble.accepted(server, id, address);
+    ensemble.accepted(server, id, address, { localPort: socket.localPort, remotePort: socket.remotePort });
   }
 
   function report() {

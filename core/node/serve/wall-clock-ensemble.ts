@@ -4,6 +4,7 @@ import { processes } from '../../simulator/sim/processes.ts';
 import type { ServerStatus } from '../../simulator/sim/quorum/status.ts';
 import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
 import { alarm, clock, type Clock } from '../wire/clock.ts';
+import type { Ports } from '../wire/socket-owners.ts';
 
 /** The sending side of a client's connection. */
 export interface Outlet {
@@ -56,8 +57,8 @@ export function wallClockEnsemble(
   setAlarm();
   return {
     servers: members.servers,
-    /** @param address the client's own. */
-    accepted: (server: string, connection: string, address: string) =>
+    /** @param address the client's own. @param _ports are for the network in front of the ensemble. */
+    accepted: (server: string, connection: string, address: string, _ports?: Ports) =>
       onServer(server, () => members.accepted(nowMs(), server, connection, address)),
     receive: (server: string, connection: string, message: ClientMessage) =>
       onServer(server, () => members.receive(nowMs(), server, connection, message)),

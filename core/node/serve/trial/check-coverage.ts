@@ -4,6 +4,8 @@ import { isAtOrBelow, isNearMiss, matchPath, starsIn } from './path-pattern.ts';
 import type { ChangeTxn, TransactionObserver } from './transaction-observer.ts';
 
 export interface CheckPaths {
+  /** Set if `path` is that of requests to the test's service, and not of a znode. */
+  method?: string;
   path: string;
   lock: string;
 }
@@ -45,7 +47,9 @@ export function checkCoverage(check: CheckPaths, checks: readonly CheckPaths[], 
   const use: CheckUse = { holders: new Map(), unlocked: [], elsewhere: [], hasChangedHands: false };
   const usesBefore = observer.paths.useCount();
   const isUnchecked = (at: string): boolean =>
-    !checks.some(({ path, lock }) => isAtOrBelow(at, path) || isAtOrBelow(at, lock) || isAtOrBelow(lock, at));
+    !checks.some(
+      ({ method, path, lock }) => (!method && isAtOrBelow(at, path)) || isAtOrBelow(at, lock) || isAtOrBelow(lock, at),
+    );
 
   return {
     onHeld: (lock: string, session: string): void =>

@@ -1,10 +1,11 @@
+import { roles } from '../../../authoring/language/parse/faults.ts';
 import { classifyTarget } from '../../../simulator/scenario/faults.ts';
 import { suggestOrList } from '../../../text/did-you-mean.ts';
 import type { Request } from '../../../zk/messages.ts';
 import { announcedName } from '../../wire/client-name.ts';
 import type { Cluster } from '../serve.ts';
 import { faultInjector } from './fault-injector.ts';
-import { anybody, isLasting, roles, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
+import { anybody, isLasting, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
 import type { Journal } from './journal.ts';
 import type { FaultStatus } from './outcome.ts';
 import { fillPattern, isAtOrBelow, matchPath } from './path-pattern.ts';
@@ -200,8 +201,8 @@ function faultRunner(cluster: Cluster, { observer, journal, nowMs, needsLiveTarg
 
 function explainMissing(name: string, observer: TransactionObserver): string {
   if (name === roles.next) return 'nobody was in line';
-  if (name === 'holder')
-    return `no client is named "holder"; write "when somebody holds the lock:" first, and call it "them"`;
+  if (name === 'holder' || name === 'leader')
+    return `no client is named "${name}"; write "when somebody holds the lock:" first, and call it "them"`;
   const names = [...new Set(observer.sessions().slice(-10).map(observer.nameOf))];
   return `there was no ${name}; ${suggestOrList(name, names, 'the latest clients were')}`;
 }

@@ -54,3 +54,17 @@ test('a script has one fault per line, and comments', () => {
 test('an error names the file and the line', () => {
   expect(() => read('# a comment\n2 s: stop ana')).toThrow(/^faults\.txt:2: "stop ana" is not a fault/);
 });
+
+test.each([
+  ['drop the next message from the server to ana', 'lose a reply to ana'],
+  ['kill the server for 2 s', 'kill server-1 for 2 s'],
+])('a text’s “%s” means “%s”', (sentence, served) => {
+  expect(readFault(sentence, ['server-1'])).toEqual({ ...readFault(served, ['server-1']), text: sentence });
+});
+
+test.each(['kill ana', 'delay the next message from the server to ana by 3 s'])(
+  'the refusal of “%s” names a fault that works',
+  (sentence) => {
+    expect(() => readFault(sentence, servers)).toThrow(/The nearest is "(expire ana|partition ana for 3 s)"$/);
+  },
+);

@@ -1,7 +1,7 @@
 /** Parses scripts for `serve`: the fault sentences of the language, with the names and events of real clients. */
-import { eventForms } from '../../../authoring/language/parse/events.ts';
-import { parseFaultSentence, type FaultSentence } from '../../../authoring/language/parse/faults.ts';
-import { form, matchAny, type Form, type Value } from '../../../authoring/language/parse/form.ts';
+import { eventForms, writeForms } from '../../../authoring/language/parse/events.ts';
+import { parseFaultSentence, roles, type FaultSentence } from '../../../authoring/language/parse/faults.ts';
+import { matchAny, type Form, type Value } from '../../../authoring/language/parse/form.ts';
 import { tokenize, type Token } from '../../../authoring/language/parse/tokens.ts';
 import {
   canInject,
@@ -11,6 +11,7 @@ import {
   isServer,
 } from '../../../simulator/scenario/faults.ts';
 import { plainSpaces } from '../../../text/decode.ts';
+import { formatDuration } from '../../../text/duration.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import { checkPattern } from './path-pattern.ts';
 
@@ -39,9 +40,6 @@ export const anybody = 'somebody';
 
 /** The lock that `--check` names, or else the only one in use. */
 export const theLock = 'the lock';
-
-/** The client that caused the event, and the one that waits for its lock. */
-export const roles = { actor: 'them', next: 'the next in line' } as const;
 
 export const largestScriptMb = 1;
 const mostFaults = 10_000;
@@ -88,7 +86,8 @@ const examples = 'expire ana, pause ana for 6 s, cut ana, lose a reply to ana, k
  */
 export function readFault(text: string, servers: readonly string[], adapt: Adapt = (fault) => fault): ServedFault {
   const [, when = '0 s', what = ''] = /^(?:(.*?):\s+)?(.*)$/.exec(text) ?? [];
-  const sentence = parseWithAnyName(what) ?? parseEndless(what);
+  const served = inServedForm(what, servers);
+  const sentence = parseWithAnyName(served) ?? parseEndless(served);
   if (!sentence) {
     const [, duration] = / for (.+)$/.exec(what) ?? [];
     if (duration !== undefined) parseTime(duration);
@@ -103,6 +102,22 @@ export function readFault(text: string, servers: readonly string[], adapt: Adapt
   return fault;
 }
 
+/** A text has other words for two faults that a served ensemble can make. */
+function inServedForm(what: string, servers: readonly string[]): string {
+  const lostReply = /^drop the next message from (?:the server|zookeeper|server-\d+) to (.+)$/i.exec(what)?.[1];
+  if (lostReply !== undefined) return `lose a reply to ${lostReply}`;
+  return servers.length === 1 ? what.replace(/^(kill|pause|cut) the server\b/, '$1 server-1') : what;
+}
+
+/** @returns the nearest fault that a served ensemble can make. */
+function alternativeTo({ type, targets, forMs }: ServedFault): string | undefined {
+  const client = targets.find((name) => !isServer(name) && !['server', 'zookeeper'].includes(name.toLowerCase()));
+  if (client === undefined) return undefined;
+  if (type === 'drop' || type === 'loseRequest') return `lose a reply to ${client}`;
+  if (type === 'delay') return `partition ${client} for ${formatDuration(forMs!)}`;
+  return type === 'kill' || type === 'terminate' ? `expire ${client}` : undefined;
+}
+
 /** Unlike a text, a test can end a pause or a partition itself, so it needn't give a duration. */
 function parseEndless(text: string): FaultSentence | undefined {
   const { type, targets = [] } = parseWithAnyName(`${text} for 1 s`) ?? {};
@@ -114,12 +129,18 @@ export function isLasting({ type, forMs }: ServedFault): boolean {
   return forMs !== undefined || type === 'pause' || type === 'partition' || type === 'kill';
 }
 
-function checkTarget({ type, event }: ServedFault, target: string, what: string, servers: readonly string[]): void {
+function checkTarget(fault: ServedFault, target: string, what: string, servers: readonly string[]): void {
+  const { type, event } = fault;
   const kind = classifyTarget(type, target);
   if (kind === 'server' && !servers.includes(target))
     throw new RangeError(`there is no ${target}; there is ${servers.join(', ')}`);
   const isOtherService = kind === 'service' && target !== 'server' && target !== 'zookeeper';
-  if (isOtherService || !canInject('serve', type, kind)) throw new RangeError(describeRefusal('serve', what));
+  if (isOtherService || !canInject('serve', type, kind)) {
+    const nearest = alternativeTo(fault);
+    throw new RangeError(
+      describeRefusal('serve', what) + (nearest === undefined ? '' : `. The nearest is "${nearest}"`),
+    );
+  }
   if (type === 'partition' && kind === 'server' && servers.length === 1)
     throw new RangeError(
       `"${what}" cuts a server off from the others, so it needs --servers 3, or the option servers: 3. To silence the only server, pause it`,
@@ -163,7 +184,7 @@ function parseTrigger(text: string): Pick<ServedFault, 'afterMs' | 'event'> {
 
 const pathToken = (text: string): Token => ({ kind: 'path', text, value: 0, from: 0, to: text.length });
 
-/** The language's ways to say that a client holds a lock, and writes, which only a script can give a path. */
+/** The language's ways to say that a client holds a lock, or writes to a path. */
 const triggerForms: readonly Form<Omit<ClientTrigger, 'who'> | undefined>[] = [
   ...eventForms.map((eventForm) => ({
     ...eventForm,
@@ -172,10 +193,12 @@ const triggerForms: readonly Form<Omit<ClientTrigger, 'who'> | undefined>[] = [
       return does === 'hold' ? { lock: path } : undefined;
     },
   })),
-  form('write {path}', 'writes /report', ([path]) => ({ path: path!.text })),
-  form('write {path} under {path}', 'writes /report under /lock', ([path, lock]) => ({
-    path: path!.text,
-    lock: lock!.text,
+  ...writeForms.map((writeForm) => ({
+    ...writeForm,
+    build(values: readonly Value[]) {
+      const { target, path: lock } = writeForm.build(values);
+      return { path: target!, ...(lock !== undefined && { lock }) };
+    },
   })),
 ];
 

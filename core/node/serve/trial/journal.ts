@@ -8,10 +8,14 @@ type Happening =
   /** A write of which only the request is known. */
   | { type: 'create' | 'setData' | 'delete'; session: string; path: string; isSequential: boolean }
   | { type: 'create' | 'setData' | 'delete'; session: string; path: string; zxid: number }
+  /** A request to the test's service that needs `lock`. One whose sender is unknown has no session, and is noted only if it broke a check. */
+  | { type: 'called'; session: string | undefined; method: string; path: string; lock: string }
   /** `id` tells faults with the same text apart. One that `lasts` is in effect until it is healed. */
   | { type: 'fault' | 'healed'; session?: string | undefined; fault: string; id: number; lasts: boolean };
 
 export type TrialEvent = Happening & { atMs: number };
+
+export type CalledEvent = Extract<TrialEvent, { type: 'called' }>;
 
 const mostEvents = 50_000;
 
@@ -19,12 +23,14 @@ const mostEvents = 50_000;
 export function openJournal(nowMs: () => number, isBroken: () => boolean) {
   let events: TrialEvent[] = [];
   return {
-    add(happening: Happening): void {
+    add<Kind extends Happening>(happening: Kind): Kind & { atMs: number } {
+      const event = { ...happening, atMs: nowMs() };
       if (events.length >= mostEvents) {
-        if (isBroken()) return;
+        if (isBroken()) return event;
         events = events.slice(mostEvents / 2);
       }
-      events.push({ ...happening, atMs: nowMs() });
+      events.push(event);
+      return event;
     },
     clear: (): void => void (events = []),
     events: (): readonly TrialEvent[] => events,

@@ -1,29 +1,14 @@
-import type { Finding } from '../../../analysis/check/verdict.ts';
 import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
 import type { Txn } from '../../../simulator/sim/tree/txn.ts';
+import type { MultiOp, Request } from '../../../zk/messages.ts';
 import type { Ephemeral } from '../../../incidents/ephemeral.ts';
 import { isCuratorWriter } from '../../../incidents/znode-paths.ts';
 import { checkCoverage, type CheckCoverage, type CheckPaths } from './check-coverage.ts';
+import type { ClaimContext, CheckFinding, LockClaim, SentCall, Violation } from './claim.ts';
 import type { CuratorReader } from './curator-readers.ts';
-import type { Journal } from './journal.ts';
-import { checkPattern, fillPattern, isAtOrBelow, matchPath, starsIn } from './path-pattern.ts';
-import { type TransactionObserver, type ChangeTxn, partsOf, znodeChangesIn } from './transaction-observer.ts';
-
-/** A write without the lock, or without having it to oneself. */
-export interface Violation {
-  atMs: number;
-  zxid: number;
-  path: string;
-  lock: string;
-  session: string;
-  /** The session that held the lock. With `isOver`, the later holder whose write was overwritten. */
-  holder: string;
-  isOver: boolean;
-  /** Set if nobody held the lock, but the writer had lost it. `holder` is then the session that lost it. */
-  isAfterLoss?: true;
-  /** Set if the writer did hold the lock, but one of these readers held it too after a downgrade. */
-  readers?: readonly CuratorReader[];
-}
+import { lockTurns, type LockTurns } from './lock-turns.ts';
+import { fillPattern, isAtOrBelow, matchPath, starsIn } from './path-pattern.ts';
+import { type TransactionObserver, type ChangeTxn, partsOf, writesIn, znodeChangesIn } from './transaction-observer.ts';
 
 /** A reader may show only after the write that it was waiting. */
 function confirmed(suspects: readonly Violation[]): Violation[] {
@@ -42,33 +27,11 @@ function unclearDowngrade(suspects: readonly Violation[], { nameOf }: Transactio
   );
 }
 
-interface ClaimContext {
-  observer: TransactionObserver;
-  journal: Journal;
-  /** All the checks of the run. */
-  checks: readonly CheckPaths[];
-  /** Whether tests take turns with the ensemble. A single backend has no rival, so any write after losing the lock counts. */
-  isShared: boolean;
-}
-
 interface GuardContext extends ClaimContext {
+  /** The check's. */
+  path: string;
   suspects: Violation[];
   coverage: CheckCoverage;
-}
-
-export type LockClaim = ReturnType<typeof lockClaim>;
-
-/** @param claim such as `/report under /lock`. @throws {RangeError} if it has another form. */
-export function readClaim(claim: string): CheckPaths {
-  const [, path, lock] = /^(\/\S*) under (\/\S+)$/.exec(claim.trim()) ?? [];
-  if (path === undefined || lock === undefined)
-    throw new RangeError(`"${claim}" is not a claim; try "/report under /lock"`);
-  [path, lock].forEach(checkPattern);
-  if (starsIn(lock) > starsIn(path))
-    throw new RangeError(
-      `"${claim}" doesn't say which lock a write needs; each * of the lock repeats one of the path, as in "/orders/* under /locks/*"`,
-    );
-  return { path, lock };
 }
 
 /**
@@ -76,15 +39,16 @@ export function readClaim(claim: string): CheckPaths {
  * holder wrote. Writes that ZooKeeper makes safe by itself are ignored: those that name the version they replace, and
  * those in one transaction with a check of the holder's znode.
  */
-export function lockClaim(check: CheckPaths, context: ClaimContext) {
+export function lockClaim(check: CheckPaths, context: ClaimContext): LockClaim {
   const { path, lock } = check;
   const { observer, isShared } = context;
   const coverage = checkCoverage(check, context.checks, observer);
   const suspects: Violation[] = [];
+  let callNote: string | undefined;
   /** One for each lock that fits the pattern. */
   const guards = new Map<string, LockGuard>();
   const newGuard = (name: string, held: readonly Ephemeral[] = []): LockGuard =>
-    lockGuard(name, held, { ...context, suspects, coverage });
+    lockGuard(name, held, { ...context, path, suspects, coverage });
   for (const name of observer.locksLike(lock)) guards.set(name, newGuard(name, observer.holdingsOf(name)));
 
   /** @returns the locks that a transaction may pass on, or needs. */
@@ -118,8 +82,12 @@ export function lockClaim(check: CheckPaths, context: ClaimContext) {
     lockNeededFor,
     gap: coverage.gap,
     statement: `nobody writes ${path} ${isShared ? 'after losing the lock, ' : ''}while another client holds ${lock}, or over what a later holder wrote`,
-    /** Call it with each transaction, after the observer has seen it. */
+    onCall(call: SentCall): void {
+      if (!context.checks.some(({ method }) => method)) callNote ??= uncheckedCall(call, lock, guards, observer);
+    },
     onTransaction(proposal: Proposal): void {
+      for (const write of unfencedWritesIn(proposal.rejected as Request | undefined, lock))
+        guards.get(lockNeededFor(write.path) ?? '')?.onRejected(proposal, write);
       for (const name of new Set(locksIn(proposal.txn))) {
         if (!guards.has(name)) guards.set(name, newGuard(name));
         const changes = znodeChangesIn(proposal.txn).filter((change) => lockNeededFor(change.path) === name);
@@ -130,15 +98,22 @@ export function lockClaim(check: CheckPaths, context: ClaimContext) {
       if (others.length > 0 && [...guards.values()].some((guard) => guard.isHeldBy(session)))
         for (const change of others) coverage.onWriteElsewhere(session, change.path);
     },
-    finding(): Finding & { unused?: string; note?: string } {
+    finding(): CheckFinding {
       const violations = confirmed(suspects);
       const [first] = violations;
       if (first) {
         const count = violations.length === 1 ? 'one write' : `${violations.length} writes, the first`;
         const item = starsIn(path) === 0 ? '' : ` to ${matchPath(path, first.path)!.root} without ${first.lock},`;
-        return { verdict: 'broken', why: `${count}${item} by ${guards.get(first.lock)!.describe(first)}` };
+        return {
+          verdict: 'broken',
+          why: `${count}${item} by ${describeWriter(first, guards.get(first.lock)!.turns, observer)}`,
+        };
       }
-      const notes = [...[...guards.values()].map(({ use }) => use.note), unclearDowngrade(suspects, observer)];
+      const notes = [
+        ...[...guards.values()].map(({ use }) => use.note),
+        unclearDowngrade(suspects, observer),
+        callNote,
+      ];
       const [noted] = notes.flatMap((note) => (note ? { note } : []));
       if ([...guards.values()].some(({ use }) => use.isWrittenByHolder)) return { verdict: 'holds', ...noted };
       if (isShared && coverage.hasChangedHands() && !coverage.gap()) return { verdict: 'holds', ...noted };
@@ -148,14 +123,54 @@ export function lockClaim(check: CheckPaths, context: ClaimContext) {
   };
 }
 
+/** Leaves out the writes that name a version, or check a lock's znode: their failure is the fence at work. */
+function unfencedWritesIn(request: Request | undefined, lock: string): MultiOp[] {
+  if (!request) return [];
+  if (request.op === 'multi' && request.ops.some(({ op, path }) => op === 'check' && isAtOrBelow(path, lock)))
+    return [];
+  return writesIn(request).filter((write) => (write.op === 'setData' ? write.version === -1 : write.op !== 'delete'));
+}
+
+const isEmptyCreate = (write: MultiOp): boolean => write.op !== 'setData' && !('data' in write && write.data);
+
+/** @returns a note if a rejected write had no lock. Whether it succeeds depends on who comes first. */
+function luckyFailure(
+  { header: { session }, txn }: Proposal,
+  write: MultiOp,
+  lock: string,
+  turns: LockTurns,
+): string | undefined {
+  const holders = turns.holders();
+  const hasRival = holders.length > 0 && write.op === 'setData';
+  if (holders.some((holder) => holder.session === session)) return undefined;
+  if (turns.lostBy(session) === undefined && !hasRival) return undefined;
+  const [error] = partsOf(txn).flatMap((part) => (part.type === 'error' && part.error) || []);
+  const attempt = `${write.op === 'setData' ? 'write' : 'create'} ${write.path} without ${lock}`;
+  return `${turns.nameWithGuess(session)} tried to ${attempt}, and only ${error} stopped it. With other timing, the write would succeed`;
+}
+
+/** @returns a note if the lock seems to protect the service, whose requests no check covers. */
+function uncheckedCall(
+  { method, path }: SentCall,
+  pattern: string,
+  guards: ReadonlyMap<string, LockGuard>,
+  { nameOf }: TransactionObserver,
+): string | undefined {
+  const [lock, guard] = [...guards].findLast(([, { turns }]) => turns.losers().length > 0) ?? [];
+  if (!guard) return undefined;
+  const loser = nameOf(guard.turns.losers().at(-1)!);
+  return `The service got ${method} ${path} after ${loser} had lost ${lock}, and no check covers that. To judge it, add "${method} ${path} under ${pattern}"`;
+}
+
 type LockGuard = ReturnType<typeof lockGuard>;
 
 /** Judges the writes that need one lock, and adds to `suspects`. @param held the znodes of those who hold it already. */
 function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardContext) {
   const { observer, suspects, coverage, isShared } = context;
-  const turns = lockTurns(lock, held, context);
+  const turns: LockTurns = lockTurns(lock, held, context);
   /** For each path, the last holder that wrote it, and that holder's turn. */
   const written = new Map<string, { holder: string; turn: number }>();
+  let isRootCreatedByHolder = false;
   const use = { isHeld: held.length > 0, isWritten: false, isWrittenByHolder: false, note: '' };
 
   /** @returns the later holder whose write a change without the lock overwrites, if any. */
@@ -185,6 +200,12 @@ function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardConte
 
   return {
     use,
+    turns,
+    onRejected(proposal: Proposal, write: MultiOp): void {
+      // Many programs create an empty parent whenever they connect, and ignore the error.
+      const isSetup = write.path === context.path && !isRootCreatedByHolder && isEmptyCreate(write);
+      if (!isSetup) use.note = luckyFailure(proposal, write, lock, turns) ?? use.note;
+    },
     isHeldBy: (session: string): boolean => turns.holders().some((holder) => holder.session === session),
     /** @param changes those of the transaction that need this lock. */
     onTransaction(proposal: Proposal, changes: readonly ChangeTxn[]): void {
@@ -200,6 +221,7 @@ function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardConte
       const holder = own ?? before.find((ephemeral) => checksIn(txn).includes(ephemeral.path));
       if (holder) {
         use.isWrittenByHolder = true;
+        isRootCreatedByHolder ||= changes.some(({ type, path }) => type === 'create' && path === context.path);
         const turn = turns.turnOf(holder.session)!;
         for (const change of changes) written.set(change.path, { holder: holder.session, turn });
         const isFenced = namesVersions || checksIn(txn).includes(holder.path);
@@ -222,7 +244,7 @@ function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardConte
           ? { holder: other.session, isOver: false, path: changes[0]!.path }
           : (changes.map((change) => overwrittenBy(session, change)).find((found) => found) ??
             afterLoss(session, changes));
-        if (wrong) suspects.push({ atMs, zxid, session, lock, ...wrong });
+        if (wrong) suspects.push({ atMs, zxid, session, lock, likelyName: turns.likelyNameOf(session), ...wrong });
       }
       if (!holder) for (const change of changes) coverage.onUnlockedWrite(session, lock, change);
       const notesCreates = isShared && !holder && !observer.isGuest(session);
@@ -232,92 +254,22 @@ function lockGuard(lock: string, held: readonly Ephemeral[], context: GuardConte
         use.note ||= `${observer.nameOf(session)} wrote ${update.path} without ${lock}, which is allowed because ${reason}`;
       for (const { type, path: at } of changes) if (type === 'delete') written.delete(at);
     },
-    /** @returns who wrote, and why that was wrong. */
-    describe({ session, holder: holding, isOver, isAfterLoss, readers }: Violation): string {
-      const [who, holder] = [observer.nameOf(session), observer.nameOf(holding)];
-      const during = who === holder ? 'while another session of that name held it' : `while ${holder} held it`;
-      const how = isOver ? `over that of ${holder}, who had held it later` : during;
-      const earlier = turns.likelyNameOf(session);
-      const guess = earlier === undefined ? '' : ` (probably ${earlier}, on a new session)`;
-      const loss = observer.endOf(holding) === 'expired' ? 'its session expired' : 'its znode was deleted';
-      if (isAfterLoss) return `${who}${guess} after it had lost the lock (${loss})`;
-      const cause = readers ? ' as a reader, after a downgrade that is unsafe before Curator 5.5' : '';
-      return `${who}${guess} ${how}${cause}`;
-    },
   };
+}
+
+/** @returns who wrote, and why that was wrong. */
+function describeWriter(violation: Violation, turns: LockTurns, { nameOf, endOf }: TransactionObserver): string {
+  const { session, holder: holding, isOver, isAfterLoss, readers } = violation;
+  const [who, holder] = [nameOf(session), nameOf(holding)];
+  const during = who === holder ? 'while another session of that name held it' : `while ${holder} held it`;
+  const how = isOver ? `over that of ${holder}, who had held it later` : during;
+  const loss = endOf(holding) === 'expired' ? 'its session expired' : 'its znode was deleted';
+  if (isAfterLoss) return `${turns.nameWithGuess(session)} after it had lost the lock (${loss})`;
+  const cause = readers ? ' as a reader, after a downgrade that is unsafe before Curator 5.5' : '';
+  return `${turns.nameWithGuess(session)} ${how}${cause}`;
 }
 
 /** @returns the znodes that must exist for the transaction to succeed. */
 function checksIn(txn: Txn): string[] {
   return partsOf(txn).flatMap((part) => (part.type === 'check' ? [part.path] : []));
-}
-
-function lockTurns(lock: string, held: readonly Ephemeral[], { observer, journal, coverage }: GuardContext) {
-  const turns = new Map<string, number>();
-  /** Sessions that were opened after a holder's session expired, with that holder's turn. */
-  const reconnected = new Map<string, number>();
-  let holders = held;
-  let turn = 0;
-  let lostTurn: number | undefined;
-  /** For each holder's session that expired, how many sessions had been opened by then. */
-  const lost = new Map<string, number>();
-  /** The holders that did not give the lock up themselves. */
-  const ousted = new Set<string>();
-
-  function acquire({ session }: Ephemeral): void {
-    turns.set(session, ++turn);
-    coverage.onHeld(lock, session);
-    journal.add({ type: 'acquired', session, path: lock });
-  }
-
-  held.forEach(acquire);
-  return {
-    /** Call it with each transaction, after the observer has seen it. */
-    onTransaction({ header: { session }, txn, asker }: Proposal): void {
-      if (txn.type === 'createSession' && lostTurn !== undefined) reconnected.set(session, lostTurn);
-      // No other transaction changes the holders.
-      if (!['create', 'delete', 'closeSession', 'multi'].includes(txn.type)) return;
-      const before = holders;
-      holders = observer.holdingsOf(lock);
-      const arrived = holders.filter(({ path }) => !before.some((ephemeral) => ephemeral.path === path));
-      const left = before.filter(({ path }) => !holders.some((ephemeral) => ephemeral.path === path));
-      arrived.forEach(acquire);
-      if (arrived.length + left.length > 0) coverage.onHandover();
-      const hasExpired = txn.type === 'closeSession' && !asker;
-      for (const holder of left.filter((ephemeral) => hasExpired || ephemeral.session !== session)) {
-        ousted.add(holder.session);
-        observer.lostLocks.add(lock);
-      }
-      if (!hasExpired || !before.some((ephemeral) => ephemeral.session === session)) return;
-      lostTurn = turns.get(session);
-      lost.set(session, observer.sessions().length);
-    },
-    /** For a session without a name: the named holder whose session expired just before it opened, unless that one is back elsewhere. */
-    likelyNameOf(session: string): string | undefined {
-      const { sessions, nameOf, isNamed, sessionOf } = observer;
-      const [only, ...others] = [...lost]
-        .filter(([, opened]) => sessions()[opened] === session)
-        .map(([holder]) => holder);
-      if (only === undefined || others.length > 0 || isNamed(session) || !isNamed(only)) return undefined;
-      return sessionOf(nameOf(only)) === only ? nameOf(only) : undefined;
-    },
-    /** @returns the session in which this client lost the lock, if it has. */
-    lostBy: (session: string): string | undefined =>
-      [...ousted].findLast(
-        (holder) =>
-          observer.nameOf(holder) === observer.nameOf(session) || observer.successorsOf(holder).includes(session),
-      ),
-    /** The znodes of the current holders. */
-    holders: () => holders,
-    /**
-     * The number of this client's last turn with the lock; undefined if it never held it.
-     *
-     * Limitation: a client whose session expired may come back without a name, so any client that connects later is taken for it.
-     */
-    turnOf(session: string): number | undefined {
-      const name = observer.nameOf(session);
-      const own = [...turns].filter(([holder]) => observer.nameOf(holder) === name).map(([, at]) => at);
-      return own.length > 0 ? Math.max(...own) : reconnected.get(session);
-    },
-  };
 }

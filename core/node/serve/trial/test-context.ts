@@ -12,6 +12,17 @@ export interface TestContext {
   service?: { name: string; events: RequestEvent[] } | undefined;
 }
 
+/** A request that has just reached the test's service. */
+export interface ServiceCall {
+  method: string;
+  /** Without its query. */
+  path: string;
+  /** The ZooKeeper client that the header `Zootrope-Client` names. */
+  client?: string | undefined;
+  /** The process that sent it, if that is known. */
+  pid?: number | undefined;
+}
+
 export interface RequestEvent {
   atMs: number;
   /** Follows the service's name: `gets POST /charges`. */

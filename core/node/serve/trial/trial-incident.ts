@@ -96,8 +96,9 @@ export function trialIncident(trial: Trial<Cluster>): TrialIncident | undefined 
       plan.hasExpired(ephemeral.session) ? { ...ephemeral, timeoutMs: undefined } : ephemeral,
     ),
   }));
-  const [violation] = claims.flatMap(({ violations }) => violations);
-  const checked = violation ?? claims[0];
+  const all = claims.flatMap(({ violations }) => violations);
+  const violation = all.find(({ event }) => !event);
+  const checked = all[0] ?? claims[0];
   const found = incidentsIn(queues).find(({ path }) => checked === undefined || fitsPattern(path, checked.lock));
   if (!found) return undefined;
   const cause =
@@ -115,6 +116,9 @@ export function trialIncident(trial: Trial<Cluster>): TrialIncident | undefined 
     : incidentHeadline(incident, { nameOf, aftermath });
   if (violation && !aftermath)
     headline.text = `${capitalizeName(nameOf(violation.session))} wrote ${violation.path} ${violation.readers ? 'while a reader held' : 'without'} the lock. ${headline.text}`;
+  const call = all[0]?.event;
+  if (call)
+    headline.text = `The service got ${call.method} ${call.path} from a client without the lock. ${headline.text}`;
   const cutOff = incident.lost && cutOffNote(incident.lost.ephemeral.session, trial);
   if (cutOff) headline.text += ` ${cutOff}.`;
   const notes = plan.all.flatMap(({ fault, atMs }) =>
@@ -141,7 +145,7 @@ function lateWritesIn({ path, lost }: Incident, { observer, claims }: Trial<Clus
   const name = observer.nameOf(session);
   const writes = claims
     .flatMap(({ violations }) => violations)
-    .filter(({ lock, readers }) => lock === path && !readers)
+    .filter(({ lock, readers, event }) => lock === path && !readers && !event)
     .filter((violation) => violation.atMs >= lost.toMs && observer.nameOf(violation.session) === name)
     .map(({ atMs }) => atMs);
   return writes.length === 0 ? undefined : { name, session, writes, believesUntilMs: writes.at(-1)!, clock: 'leader' };

@@ -22,6 +22,7 @@ import {
   sequenceOf,
   stepOf,
   stepsPage,
+  withGuess,
   type ExcerptSize,
   type TrialStep,
 } from './trial-steps.ts';
@@ -91,12 +92,16 @@ function titleOf({
     harmful: [harm],
     lock,
     isBesideReader,
+    likelyName,
   },
   former,
 }: Source): string {
   if (!harm) return 'ZooKeeper during the test';
   const who = columnOf(harm, trial);
-  const write = `${who} ${harm.type === 'delete' ? 'deleted' : 'wrote'} ${harm.path}`;
+  const write =
+    harm.type === 'called'
+      ? `${harm.session === undefined ? 'The service got' : `${who} sent`} ${harm.method} ${harm.path}`
+      : `${withGuess(who, likelyName)} ${harm.type === 'delete' ? 'deleted' : 'wrote'} ${harm.path}`;
   if (isBesideReader) return `${write} while a reader held ${lock}`;
   if (!former) return `${write} without ${lock}`;
   const holder = columnOf(former.start, trial);
@@ -122,10 +127,13 @@ function diagramOf(
   const rival = holdings.findLast(({ start }) => harm && start.atMs <= harm.atMs);
   const lost = harm ? former : holdings.findLast(isLost);
   const shown = excerptOf(story, trial, size, [lost?.start, lost?.end, rival?.start]);
-  const own = shown.map((event) => ({ ...reportStep(event, source), event }));
-  const beside = service ? serviceSteps(service, own, size) : [];
+  const hasArrows = service !== undefined && harm?.type === 'called' && harm.session !== undefined;
+  const own = shown
+    .map((event) => ({ ...reportStep(event, source), event }))
+    .map((step) => (hasArrows ? withArrow(step) : step));
+  const beside = service && !hasArrows ? serviceSteps(service, own, size) : [];
   const steps: ReportStep[] = [...own, ...beside].sort((a, b) => a.row.atMs - b.row.atMs);
-  const all = story.events.length + (service?.events.length ?? 0);
+  const all = story.events.length + (service && !hasArrows ? service.events.length : 0);
   const { columns, omitted, ...rest } = sequenceOf(
     steps,
     shown.map((event) => columnOf(event, trial)),
@@ -134,7 +142,7 @@ function diagramOf(
   );
   const sequence: Sequence = {
     ...rest,
-    columns: beside.length > 0 ? [{ id: serviceColumn, name: service!.name }, ...columns] : columns,
+    columns: hasArrows || beside.length > 0 ? [{ id: serviceColumn, name: service!.name }, ...columns] : columns,
     periods: [...lockBars(source, steps), ...requestBars(steps)],
     times: 'precise',
     omitted: `Times count from the start of the test. ${omitted}`,
@@ -162,7 +170,15 @@ function reportStep(event: TrialEvent, { trial, story, holdings, former, zeroMs 
   return note(first, 'risk', `loses ${locks}: ${cause}`);
 }
 
-/** The requests closest to what went wrong. They have no arrows, since the service can't tell which client sent them. */
+/** Draws a request whose sender is known as a message to the service. */
+function withArrow(step: ReportStep): ReportStep {
+  if (step.event?.type !== 'called' || step.event.session === undefined || step.row.is !== 'note') return step;
+  const { column, look, text, ...row } = step.row;
+  const message = { from: column, to: serviceColumn, isReply: false, text: text.replace(/^Sends /, '') };
+  return { ...step, row: { ...row, ...message, is: 'message', look: look === 'harm' ? 'harm' : 'request' } };
+}
+
+/** The requests closest to what went wrong, without arrows: only a check of requests knows their senders. */
 function serviceSteps(
   { name, events }: NonNullable<TestContext['service']>,
   own: readonly TrialStep[],

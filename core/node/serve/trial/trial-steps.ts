@@ -7,7 +7,7 @@ import { formatClock } from '../../../text/duration.ts';
 import { capitalize } from '../../../text/sentence.ts';
 import { steppablePage } from '../../docs/steppable-page.ts';
 import type { Cluster } from '../serve.ts';
-import type { TrialEvent } from './journal.ts';
+import type { CalledEvent, TrialEvent } from './journal.ts';
 import { trialStory, type TrialStory } from './trial-story.ts';
 import type { Trial } from './trial.ts';
 
@@ -37,7 +37,10 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
     story,
     events.length,
   );
-  const title = lock === undefined ? 'Clients and faults' : `A write without ${lock}`;
+  const title =
+    lock === undefined
+      ? 'Clients and faults'
+      : `A ${story.harmful[0]?.type === 'called' ? 'request' : 'write'} without ${lock}`;
   return stepsPage(sequence, steps, title, why && `${why.replaceAll('\n', '. ')}.`);
 }
 
@@ -45,18 +48,26 @@ export function columnOf({ session }: TrialEvent, { observer }: Trial<Cluster>):
   return session === undefined ? server : observer.nameOf(session);
 }
 
+export function withGuess(name: string, likelyName: string | undefined): string {
+  return likelyName === undefined ? name : `${name} (probably ${likelyName})`;
+}
+
 /** @param columns that of each event. @param total how many events there were. */
 export function sequenceOf(
   steps: readonly TrialStep[],
   columns: readonly string[],
-  { lock }: TrialStory,
+  { lock, likelyName }: TrialStory,
   total: number,
 ): Sequence {
-  const clients = [...new Set(columns)].filter((name) => name !== server);
+  const harm = steps.find(({ row }) => row.look === 'harm')?.row;
+  const stranger = likelyName !== undefined && harm?.is === 'message' ? harm.from : undefined;
+  const clients = [...new Set(columns)].filter((name) => name !== server && name !== stranger);
   const names = clients.toSpliced(Math.ceil(clients.length / 2), 0, server);
+  // A client's new session stands beside its old one.
+  if (stranger !== undefined) names.splice(names.indexOf(likelyName!) + 1, 0, stranger);
   const count = steps.length < total ? `${steps.length} of ${total} events. ` : '';
   return {
-    columns: names.map((name) => ({ id: name, name })),
+    columns: names.map((name) => ({ id: name, name: name === stranger ? withGuess(name, likelyName) : name })),
     rows: steps.map(({ row }) => row),
     periods: [],
     loops: [],
@@ -119,9 +130,10 @@ export function stepOf(event: TrialEvent, story: TrialStory, trial: Trial<Cluste
     const text = `${begins ? 'Fault' : 'The fault ends'}: ${event.fault}`;
     return { text: `${text}.`, row: { is: 'note', ...place, column: who, look: begins ? 'fault' : 'plain', text } };
   }
+  const isHarm = harmful.some((write) => write === event);
+  if (event.type === 'called') return callStep(event, who, isHarm, place);
   const action =
     event.type === 'connected' && trial.servers.length > 1 ? `connects to ${event.server}` : describe(event);
-  const isHarm = harmful.some((write) => write === event);
   const over = event === harmful[0] && overwritten ? `, over the write of ${nameOf(overwritten)}` : '';
   const fate = event === overwritten ? ` ${nameOf(harmful[0]!)} will overwrite this.` : '';
   const how = story.isBesideReader ? 'while a reader holds' : 'without';
@@ -131,6 +143,20 @@ export function stepOf(event: TrialEvent, story: TrialStory, trial: Trial<Cluste
     return { text, row: { is: 'note', ...place, column: who, look: 'plain', text: capitalize(label) } };
   const look = isHarm ? 'harm' : 'request';
   return { text, row: { is: 'message', ...place, from: who, to: server, isReply: false, look, text: label } };
+}
+
+function callStep(
+  { method, path, lock, session }: CalledEvent,
+  who: string,
+  isHarm: boolean,
+  place: Pick<SequenceRow, 'atMs' | 'seqs'>,
+): TrialStep {
+  const sends = `sends ${method} ${path}${isHarm ? ` without ${lock}` : ''}`;
+  const text = session === undefined ? `nobody holds ${lock} when the service gets ${method} ${path}` : sends;
+  return {
+    text: `${isHarm ? 'Harm: ' : ''}${session === undefined ? '' : `${who} `}${text}.`,
+    row: { is: 'note', ...place, column: who, look: isHarm ? 'harm' : 'plain', text: capitalize(text) },
+  };
 }
 
 const requests = {
@@ -149,7 +175,7 @@ const actions = {
 };
 const attempts = { create: 'asks to create', setData: 'asks to write', delete: 'asks to delete' };
 
-function describe(event: Exclude<TrialEvent, { fault: string }>): string {
+function describe(event: Exclude<TrialEvent, { fault: string } | { type: 'called' }>): string {
   if (!('path' in event)) return actions[event.type];
   const isAttempt = 'isSequential' in event;
   // A lock's znode is recognised by its sequence number, which a request doesn't have yet.

@@ -1,12 +1,16 @@
 import { setImmediate } from 'node:timers/promises';
 import { formatDuration } from '../../../text/duration.ts';
 import { type Cluster, type ServeObserver, serve, type ServeSettings, type Serving } from '../serve.ts';
+import { callSenders } from './call-senders.ts';
 import type { CheckPaths } from './check-coverage.ts';
 import { faultPlan, type FaultPlan } from './fault-plan.ts';
 import { openJournal, type Journal } from './journal.ts';
-import { lockClaim, readClaim, type LockClaim } from './lock-claim.ts';
+import { readClaim, type LockClaim } from './claim.ts';
+import { lockClaim } from './lock-claim.ts';
 import { shortened, type ServedFault } from './fault-script.ts';
 import type { FaultStatus, TrialDetails } from './outcome.ts';
+import { requestClaim } from './request-claim.ts';
+import type { ServiceCall } from './test-context.ts';
 import { transactionObserver, type TransactionObserver } from './transaction-observer.ts';
 
 /** An ensemble, simulated by default, that gets planned faults while a user's tests run against it. */
@@ -17,6 +21,8 @@ export type Trial<Servers extends Cluster = Serving> = Servers & {
   journal: Journal;
   /** In milliseconds since 1970. */
   nowMs: () => number;
+  /** Judges a request to the test's service, at the moment of its arrival. */
+  onCall: (call: ServiceCall) => void;
   /**
    * Ends the faults, and begins a new trial with the same sessions and znodes. Stopping that one leaves the servers running.
    * @throws {RangeError} for an invalid claim.
@@ -39,6 +45,8 @@ interface TrialOptions extends Pick<ServeObserver, 'applied'> {
   claims?: readonly string[];
   /** Whether a fault fails when its client has already left. Stored scripts for `serve` may rely on its not failing. */
   needsLiveTargets?: boolean;
+  /** Whether `onCall` will get the requests to a service. */
+  seesService?: boolean;
 }
 
 /** @throws {RangeError} for an invalid claim, and whatever `serve` throws. */
@@ -48,7 +56,7 @@ export function startTrial(settings: ServeSettings, options: TrialOptions): Prom
 
 export async function startTrialOn<Servers extends Cluster>(
   start: (observer: ServeObserver) => Promise<Servers>,
-  { faults = [], claims: texts = [], needsLiveTargets = false, applied }: TrialOptions,
+  { faults = [], claims: texts = [], needsLiveTargets = false, seesService, applied }: TrialOptions,
 ): Promise<Trial<Servers>> {
   // A client may connect before the last server listens, when there is no plan yet.
   let listener: FaultPlan | undefined = undefined;
@@ -57,8 +65,18 @@ export async function startTrialOn<Servers extends Cluster>(
   const journal = openJournal(nowMs, (): boolean => claims.some(({ violations }) => violations.length > 0));
   const observer = transactionObserver(journal, (server): boolean => serving?.ensemble?.isCutOff(server) ?? false);
   const claimsOf = (checks: readonly CheckPaths[], isShared: boolean): LockClaim[] =>
-    checks.map((check) => lockClaim(check, { observer, journal, checks, isShared }));
-  let claims = claimsOf(texts.map(readClaim), false);
+    checks.map((check) => (check.method ? requestClaim : lockClaim)(check, { observer, journal, checks, isShared }));
+  let claims = claimsOf(
+    texts.map((text) => readClaim(text, seesService)),
+    false,
+  );
+  const senders = callSenders(observer);
+  const noteSenders = (): void => {
+    if (serving && claims.some(({ method }) => method)) senders.noteSessions(serving.network);
+  };
+  const onCall = (call: ServiceCall): void => {
+    for (const claim of claims) claim.onCall({ ...call, sessions: senders.sessionsOf(call) });
+  };
   serving = await start({
     onRequest(session, request) {
       observer.onRequest(session, request);
@@ -67,6 +85,7 @@ export async function startTrialOn<Servers extends Cluster>(
     },
     onHandshake(session, timeouts, server) {
       observer.onHandshake(session, timeouts, server);
+      noteSenders();
       listener?.onTransaction();
     },
     onDisconnected: observer.onDisconnected,
@@ -85,16 +104,17 @@ export async function startTrialOn<Servers extends Cluster>(
       listener!.stop();
       return onStop();
     };
-    return { ...serving, plan, claims, observer, journal, nowMs, stop, restart };
+    return { ...serving, plan, claims, observer, journal, nowMs, onCall, stop, restart };
   };
 
   function restart(next: readonly string[]): Trial<Servers> {
-    const checks = next.map(readClaim);
+    const checks = next.map((text) => readClaim(text, true));
     listener!.stop();
     listener!.endEffects();
     journal.clear();
     observer.restart(nowMs());
     claims = claimsOf(checks, true);
+    noteSenders();
     return begin(true, () => {
       claims = [];
       return Promise.resolve();
@@ -119,7 +139,7 @@ export async function addFaults({ plan }: Trial<Cluster>, faults: readonly Serve
 export function missedFaults(faults: readonly FaultStatus[]): string[] {
   return faults
     .filter(({ atMs }) => atMs === undefined)
-    .map(({ fault, failed = 'its time did not come' }) => `This fault did not happen: ${fault} (${failed})`);
+    .map(({ fault, failed = 'what it waits for did not come' }) => `This fault did not happen: ${fault} (${failed})`);
 }
 
 /** The state of a trial so far, as `--json` and the control port report it. */

@@ -7,8 +7,9 @@ import { attempt, brokenIn, describeExit, hostsVariable, type ProgramRun, type P
 import { type Incident, incidentsIn } from '../../../incidents/incident.ts';
 import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
 import { parentOf } from '../../../zk/paths.ts';
-import type { LockClaim } from '../trial/lock-claim.ts';
-import { anybody, roles } from '../trial/fault-script.ts';
+import type { LockClaim } from '../trial/claim.ts';
+import { anybody } from '../trial/fault-script.ts';
+import { roles } from '../../../authoring/language/parse/faults.ts';
 
 interface FirstRun {
   calm: ProgramRun;

@@ -24,7 +24,7 @@ interface RunLimits {
 
 /** How long a program may take to end when it is asked to. */
 const graceMs = 2000;
-const hasGroups = process.platform !== 'win32';
+const isWindows = process.platform === 'win32';
 
 /**
  * Runs a program in a process group of its own. The whole group is killed when the program ends, or when we do.
@@ -36,7 +36,7 @@ export async function runProgram(command: readonly string[], { env, limitMs, sto
   const beganMs = performance.now();
   const child = await start(command, env);
   const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
-  const output = outputOf(child);
+  const output = outputOf(child).catch(() => '');
   const kill = () => signalAll(child, 'SIGKILL');
   process.once('exit', kill);
   let killTimer: NodeJS.Timeout | undefined;
@@ -48,13 +48,16 @@ export async function runProgram(command: readonly string[], { env, limitMs, sto
   const limitTimer = setTimeout(end, Math.ceil(limitMs));
   stop.addEventListener('abort', end);
   if (stop.aborted) end();
-  const [exit, signal] = await exited;
+  const [ended] = await Promise.allSettled([exited]);
   const tookMs = performance.now() - beganMs;
   stop.removeEventListener('abort', end);
   clearTimeout(limitTimer);
   clearTimeout(killTimer);
   kill();
   process.off('exit', kill);
+  // On Windows, only the shell's exit shows that the program doesn't exist.
+  if (ended.status === 'rejected') throw cannotRun(command[0]!, ended.reason);
+  const [exit, signal] = ended.value;
   return { exit, signal, isLate: killTimer !== undefined && !stop.aborted, tookMs, lastLine: await output };
 }
 
@@ -62,13 +65,19 @@ type Child = ChildProcessByStdio<null, Readable, Readable>;
 
 async function start([file = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Promise<Child> {
   try {
-    const child = spawn(file, args, { env, detached: hasGroups, stdio: ['ignore', 'pipe', 'pipe'] });
+    // Windows runs a script such as npm.cmd only through a shell, for which cross-spawn quotes the arguments.
+    const launch = isWindows ? ((await import('cross-spawn')).default as typeof spawn) : spawn;
+    const child = launch(file, args, { env, detached: !isWindows, stdio: ['ignore', 'pipe', 'pipe'] });
     await once(child, 'spawn');
     return child;
   } catch (error) {
-    const { code = '', message } = error as NodeJS.ErrnoException;
-    throw new UsageError(`cannot run "${file}": ${reasons[code] ?? message}`);
+    throw cannotRun(file, error);
   }
+}
+
+function cannotRun(file: string, error: unknown): UsageError {
+  const { code = '', message } = error as NodeJS.ErrnoException;
+  return new UsageError(`cannot run "${file}": ${reasons[code] ?? message}`);
 }
 
 const reasons: Record<string, string> = {
@@ -79,7 +88,7 @@ const reasons: Record<string, string> = {
 
 function signalAll(child: Child, signal: NodeJS.Signals): void {
   // Once the program has ended, its id may belong to another process.
-  if (!hasGroups && child.exitCode === null && child.signalCode === null)
+  if (isWindows && child.exitCode === null && child.signalCode === null)
     spawnSync('taskkill', ['/pid', String(child.pid), '/T', '/F'], { stdio: 'ignore', timeout: graceMs });
   try {
     process.kill(-child.pid!, signal);

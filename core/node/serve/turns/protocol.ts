@@ -7,7 +7,7 @@
  * A turn lasts as long as the first connection, so it ends even if its worker is killed.
  */
 import type { TestReview, TestVerdict } from '../start-ensemble.ts';
-import type { TestContext, TrialReport } from '../trial/test-context.ts';
+import type { ServiceCall, TestContext, TrialReport } from '../trial/test-context.ts';
 
 export const turnsPath = '/turns';
 export const versionHeader = 'zootrope-version';
@@ -25,6 +25,7 @@ export interface TurnCalls {
   /** @returns the number that `heal` takes. */
   fault(text: string): Promise<number>;
   heal(fault: number): Promise<void>;
+  called(call: ServiceCall): Promise<void>;
   verdict(): Promise<TestVerdict>;
   close(): Promise<void>;
   review(): Promise<TestReview>;

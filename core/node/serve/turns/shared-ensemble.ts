@@ -72,6 +72,7 @@ function turnCalls(restart: (checks: readonly string[]) => Trial, onPassed: () =
     open: (checks) => void ensemble(checks),
     fault: async (text) => faults.push(await ensemble().zoo.fault(text)) - 1,
     heal: async (fault) => faults[fault]?.heal(),
+    called: (call) => ensemble().called(call),
     verdict: () => ensemble().zoo.verdict(),
     close: () => ensemble().zoo.close(),
     review: () => ensemble().review(),

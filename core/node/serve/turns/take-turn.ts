@@ -71,7 +71,12 @@ function remoteEnsemble(connectString: string, call: Call): OpenEnsemble {
     close,
     [Symbol.asyncDispose]: close,
   };
-  return { zoo, review: () => call('review'), draw: (context) => call('draw', context) };
+  return {
+    zoo,
+    called: (request) => call('called', request),
+    review: () => call('review'),
+    draw: (context) => call('draw', context),
+  };
 }
 
 function checksIn(options: TestEnsembleOptions): string[] {

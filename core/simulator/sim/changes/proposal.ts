@@ -12,6 +12,8 @@ export interface Proposal {
   asker?: Asker;
   /** Whether every setData in the request was conditional on a version. Only set on the leader. */
   namesVersions?: true;
+  /** The request behind an error, which doesn't say what was asked. Only set on the leader. */
+  rejected?: Submission['ask'];
 }
 
 /** The client waiting for the outcome. Its server identifies it by a ticket. */

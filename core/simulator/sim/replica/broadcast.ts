@@ -152,6 +152,7 @@ export class Broadcast {
     this.#futureTree.add(zxid, session, txn);
     const proposal: Proposal = asker ? { header, txn, asker } : { header, txn };
     if (request && namesVersions(request)) proposal.namesVersions = true;
+    if (request && (txn.type === 'multi' ? txn.parts[0] : txn)?.type === 'error') proposal.rejected = request;
     this.#outstanding.add(proposal);
     if (this.#isReplicated) this.#host.record({ kind: 'ensemble', change: 'proposed', zxid, session, txn: txn.type });
     this.#replication.propose(proposal);

@@ -7,6 +7,7 @@ import type { CallsResult } from '../calls/result.ts';
 import type { HostedRun, ServiceHost } from '../calls/service-host.ts';
 import type { TestVerdict } from '../serve/start-ensemble.ts';
 import type { TestContext, TrialReport } from '../serve/trial/test-context.ts';
+import { withVisibleControls } from '../wire/terminal.ts';
 
 interface ZooResult {
   verdict: TestVerdict;
@@ -31,6 +32,8 @@ interface Results {
 type Pictures = Pick<TrialReport, 'svg' | 'html'>;
 
 export interface TestReport extends ServiceHost {
+  /** Lets an ensemble's checks see the requests to the service. */
+  forwardRequests(to: ServiceHost['onRequest']): void;
   /** @throws if the result fails the test. */
   addZoo(result: ZooResult): void;
   /** @throws if the result fails the test. */
@@ -42,6 +45,7 @@ export interface TestReport extends ServiceHost {
 /** @param startedAtMs zero on the test's clock, in milliseconds since 1970. */
 export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now()): TestReport {
   const results: Results = {};
+  let forward: ServiceHost['onRequest'] | undefined;
   function add(type: string, result: ZooResult | ServiceResult): void {
     if (!result.failsTest) return;
     if (testInfo.status === 'passed') results.cause = result;
@@ -49,6 +53,10 @@ export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now())
   }
   return {
     startedAtMs,
+    forwardRequests(to) {
+      forward = to;
+    },
+    onRequest: (request, response) => forward?.(request, response),
     onJudged(played) {
       results.played = played;
     },
@@ -94,7 +102,7 @@ async function attachAll(
     runs.push({
       prefix: 'zootrope-service',
       result: service,
-      pictures: { svg, html: calls.callsPage(played!, notes) },
+      pictures: { svg, html: calls.callsPage(played!, notes, failureBeside(service)) },
     });
   }
   runs.sort((a, b) => rankOf(a.result, cause) - rankOf(b.result, cause));
@@ -127,13 +135,13 @@ function failureOf({ status, errors: [error] }: TestInfo): string {
 function fail(testInfo: TestInfo, type: string, verdict: { status: string; why: string; story?: string }): void {
   const { status, why, story = '' } = verdict;
   if (testInfo.status === 'passed' || status === 'broken') {
-    const error = new Error(`${wrapped(why)}\n\n${story}`.trimEnd());
+    const error = new Error(withVisibleControls(`${wrapped(why)}\n\n${story}`.trimEnd()));
     // With a stack, the report would quote this file above the picture.
     error.stack = String(error);
     throw error;
   }
   // A test that failed early leaves things untested, which is no further error.
-  testInfo.annotations.push({ type, description: wrapped(why) });
+  testInfo.annotations.push({ type, description: withVisibleControls(wrapped(why)) });
 }
 
 /** Playwright's HTML report doesn't wrap the lines of an error. */

@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { runFixtureProject, type TitledResult } from './playwright-project.ts';
+
+let results: TitledResult[] = [];
+
+beforeAll(async () => {
+  const project = await runFixtureProject('verdicts');
+  results = project.results;
+  return project.remove;
+}, 240_000);
+
+const resultOf = (title: string) => results.find((result) => result.title === title)!;
+const errorOf = (title: string) => resultOf(title).errors[0]?.message.replace(/\s+/g, ' ');
+const warningsOf = (title: string) => resultOf(title).annotations.flatMap(({ description }) => description ?? []);
+
+test.each([
+  'the holder sends',
+  'the loser only reads, and its rival sends',
+  'zooOptions skips, and nothing asks for zoo',
+  'a project’s own zooServer, for each test',
+  'a project’s own zooServer, for each worker',
+])('passes without a warning: %s', (title) => {
+  expect(resultOf(title)).toMatchObject({ status: 'passed', annotations: [] });
+});
+
+test.each([
+  ['after a loss', /POST \/charges was sent without \/lock, .*ana .*had lost .*its session expired/],
+  ['on a shared ensemble', /POST \/charges was sent without \/lock, .*ana .*had lost /],
+  ['after a release', /POST \/charges was sent without \/lock, .*while nobody held it/],
+  ['beside a rival, as ana', /by ana after it had lost the lock .*while bo held it/],
+  ['under the lock of another item', /PUT \/orders\/2 was sent without \/locks\/order-2/],
+  ['a mistyped path', /got POST \/charge, which POST \/charges doesn't match/],
+  ['a mistyped method', /got PUT \/charges, which POST \/charges doesn't match/],
+])('a check of requests fails the test: %s', (title, why) => {
+  expect(errorOf(title)).toMatch(why);
+});
+
+test.skipIf(process.platform !== 'linux')('replicas are told apart by their processes', () => {
+  expect(errorOf('from the process of ana')).toMatch(/by ana after it had lost the lock .*while bo held it/);
+  expect(resultOf('from the process of bo')).toMatchObject({ status: 'passed', annotations: [] });
+});
+
+test.each([
+  ['beside a rival, as undefined', /can't tell whether POST \/charges came from bo.*Zootrope-Client/],
+  ['a test that ends too early', /ended while POST \/charges had no answer/],
+  ['a request that no check covers', /after ana had lost \/lock.*add "POST \/charges under \/lock"/],
+  ['a write that fails by luck', /ana tried to create \/paid without \/lock, and only NodeExists stopped it/],
+  ['a fault in beforeAll', /“partition ana” ends with its beforeAll .*Make it in beforeEach/],
+])('passes with a warning: %s', (title, warning) => {
+  expect(resultOf(title).status).toBe('passed');
+  expect(warningsOf(title).join('\n')).toMatch(warning);
+});
+
+test('the picture shows who sent each request', () => {
+  const { path } = resultOf('beside a rival, as ana').attachments.find(({ name }) => name === 'zootrope-figure')!;
+  expect(readFileSync(path!, 'utf8')).toMatch(
+    /<title>ana sent POST \/charges after losing \/lock.*bo to Api: POST \/charges\b.*ana to Api: POST \/charges without/s,
+  );
+});
