@@ -58,8 +58,11 @@ const answers: OutcomeReader = (trace) => {
   const results = resultsIn(trace);
   const answered = results.filter(({ isAnswered }) => isAnswered).length;
   const open = requestSteps(trace).filter(({ event }) => event.type === 'call').length - results.length;
+  const finished = share(answered, results.length, 'finished calls', ['is answered', 'are answered']);
   const rest = open > 0 ? `, and ${open} ${open === 1 ? 'is' : 'are'} unfinished` : '';
-  const heading = `${share(answered, results.length, 'finished calls', ['is answered', 'are answered'])}${rest}.`;
+  // A backlog comes first: in a storm no call fails, because hardly any ends.
+  const backlog = `${open} ${open === 1 ? 'call is' : 'calls are'} still waiting at the end, and only ${answered} ${answered === 1 ? 'is' : 'are'} answered.`;
+  const heading = open > answered / 2 && answered === results.length ? backlog : `${finished}${rest}.`;
   return [
     topic('answered', 'Answered')(
       'plain',

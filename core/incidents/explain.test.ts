@@ -252,3 +252,13 @@ test('of two that waited before the log began, the second has it only when the f
   const [told] = explainIncidents(read, { names: new Map(), evidence: [] });
   expect(told!.incident.lost!.fromMs).toBe(Date.parse('2026-12-17T02:09Z'));
 });
+
+test('a lock that is never released is told with its age', () => {
+  const { says } = tell(
+    serverLog(`${three}
+    02:00:01 ana enters /jobs/x
+    02:00:02 ben enters /jobs/x
+    02:30:01 ben leaves /jobs/x`),
+  );
+  expect(says[0]).toMatch(/ana got it 30 min earlier, at 02:00:01/i);
+});

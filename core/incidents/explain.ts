@@ -71,7 +71,8 @@ export function explainIncidents(
   const period = periodOf(history, sinceMs);
   const isPartial = period.isPartial === true || period.untilMs !== undefined || isMoment;
   const explained = found.map(({ incident, aftermath, harm }): NamedIncident & { harm: number } => {
-    const headline = incidentHeadline(incident, { nameOf, aftermath, outages, ...period, isMoment, shownMs });
+    const options = { nameOf, aftermath, outages, ...period, isMoment, shownMs, logged: history };
+    const headline = incidentHeadline(incident, options);
     return { incident, nameOf, headline, harm, aftermath, isPartial };
   });
   // Those in which a client’s log proves harm come first.

@@ -196,3 +196,14 @@ test('a drop long before the loss was no warning, in a log that doesn’t show r
   expect(says('02:09:51')).toContain('had known since');
   expect(says('02:01:00')).not.toContain('had known since');
 });
+
+test('a log without a session isn’t offered that of another log', () => {
+  const notesWith = (...logs: NamedFile[]) => {
+    const found = classifyFiles([...servers, { ...logOf(0, false), name: 'other.log' }, ...logs], () => true);
+    const read = readSources(found, { path: () => true });
+    explainSources(found, read, { sessionHint: 'say which one' });
+    return read.notes.join(' ');
+  };
+  expect(notesWith()).toContain('0x10000075abc0000');
+  expect(notesWith(logOf(0))).not.toContain('0x10000075abc0000');
+});

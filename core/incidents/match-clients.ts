@@ -150,12 +150,13 @@ export function readClients(
   const notes = ignoredChoices(files, logs);
   const clocks: string[] = [];
   const unmatched: Unmatched[] = [];
+  const taken = new Set(logs.flatMap((log) => (log.served.length > 0 ? [] : sessionsOf(log).sessions)));
   const claims = logs.flatMap((log) => {
     if (log.served.length > 0) return [];
     const { sessions, objections } = sessionsOf(log);
     notes.push(...objections);
     if (sessions.length === 0) {
-      const offered = candidatesFor(log, ephemerals);
+      const offered = candidatesFor(log, ephemerals, taken);
       const hasOwnFile = fileNames.has(log.name);
       const hint = hasOwnFile ? sessionHint : 'to choose one, first copy its lines into a file of their own';
       notes.push(offered ? `${offered.message}: ${hint}` : whyUnknown(log));
@@ -255,16 +256,18 @@ function whyUnknown({ covers, title }: ClientLog): string {
   return `${title} names none of the sessions involved, and was left out`;
 }
 
-/** @returns the candidates for a log that names no session. */
+/** @param taken the sessions of other logs. @returns the candidates for a log that names no session. */
 function candidatesFor(
   { sessions, covers, title }: ClientLog,
   ephemerals: readonly Ephemeral[],
+  taken: ReadonlySet<string>,
 ): { message: string; sessions: string[] } | undefined {
   if (covers.length === 0 || sessions.length === 0 || sessions.some(({ id }) => id !== undefined)) return undefined;
   const byTime = ephemerals.filter(({ openedMs = NaN }) =>
     sessions.some(({ fromMs }) => Math.abs(fromMs - openedMs) < nearMs),
   );
-  const all = [...new Set((byTime.length > 0 ? byTime : ephemerals).map(({ session }) => session))];
+  const fitting = (byTime.length > 0 ? byTime : ephemerals).map(({ session }) => session);
+  const all = [...new Set(fitting)].filter((session) => !taken.has(session));
   const offered = all.slice(0, maxOffered);
   if (offered.length === 0) return undefined;
   const fits = byTime.length > 0 ? 'Judging by its times, it may be' : 'It could be';

@@ -159,7 +159,17 @@ function stillHeld(
   if (isMoment)
     return { text: `${who} held ${path} when the last snapshot was taken.${others} ${onlySnapshots}`, topic };
   const holds = `${who} ${untilMs === undefined ? 'holds' : 'held'} ${path}${atEnd(options)}.`;
-  return { text: `${holds} ${lossesUntilEnd(queue, options)}${others}`, topic };
+  return { text: `${holds} ${lossesUntilEnd(queue, options)}${heldSince(last, queue, options)}${others}`, topic };
+}
+
+/** Says nothing of a holding that may have begun earlier, or have had a break. */
+function heldSince({ ephemeral, fromMs }: EphemeralHolding, queue: EphemeralQueue, options: NarrationOptions): string {
+  const { logged, untilMs = logged?.toMs } = options;
+  if (!logged || fromMs < logged.fromMs || !isComplete(queue, options) || isAfterLogs(options)) return '';
+  const heldMs = untilMs! - fromMs;
+  if (heldMs < noticeableMs) return '';
+  const who = capitalizeName(options.nameOf(ephemeral.session));
+  return ` ${who} got it ${formatLongDuration(heldMs)} earlier, at ${wallClockTime(fromMs, options)}.`;
 }
 
 function lossesUntilEnd(queue: EphemeralQueue, options: NarrationOptions): string {

@@ -30,7 +30,7 @@ const maxLosses = 8;
 export function reportOf(named: NamedIncident, history: ServerHistory): IncidentReport {
   const { incident, headline } = named;
   const { shownMs = (ms: number) => ms } = history;
-  const events = figureNarration(named, history).slice(-maxEvents);
+  const events = latestEvents(figureNarration(named, history), incident);
   const times = eventTimes(
     events.map(({ atMs }) => shownMs(atMs)),
     shownMs(lastMs(incident)),
@@ -43,6 +43,14 @@ export function reportOf(named: NamedIncident, history: ServerHistory): Incident
     losses: otherLosses(named, history),
     doubts: doubtsOf(history, named, relevantUntilMs(incident)),
   };
+}
+
+/** Waiters that come and go must not crowd out the moment at which the present holder got the lock. */
+function latestEvents<Event extends { atMs: number }>(events: readonly Event[], { lost, holdings }: Incident): Event[] {
+  const latest = events.slice(-maxEvents);
+  const held = lost ? undefined : holdings.findLast(({ toMs }) => toMs === Infinity);
+  const grant = held && events.findLast(({ atMs }) => atMs === held.fromMs);
+  return grant && !latest.includes(grant) ? [grant, ...latest.slice(1)] : latest;
 }
 
 /** The last moment at which errors in the logs could change the report. */

@@ -35,6 +35,8 @@ export interface NarrationOptions extends Period {
   aftermath?: Aftermath | undefined;
   /** When the ensemble may have been unreachable: between the transactions around a restart or a new leader. */
   outages?: readonly TimeRange[];
+  /** The time that the logs cover. */
+  logged?: TimeRange;
   /** There is only a snapshot, which shows a single moment. */
   isMoment?: boolean | undefined;
   /** Converts steady time to what the leader's clock showed. They differ if that clock was set back. */

@@ -11,6 +11,7 @@ import type {
   ReadOptions,
   UnknownErrors,
 } from './client-log.ts';
+import { leastTimeoutMs, shortTimeoutAdvice } from './explain-silence.ts';
 import { explainExpiry } from './explain-expiry.ts';
 import { meanings } from './explain-finding.ts';
 import { describePause, explainLoss, mayBeShutdown, reasonLabels } from './explain-loss.ts';
@@ -62,7 +63,7 @@ function diagnose(log: ClientLog): DiagnosedClient {
   const { source, whose, expired, atMs, silentMs, timeoutMs } = main;
   const asides = serious.filter(({ kind }) => kind !== source.kind).slice(0, mostAsides);
   const also = asides.map((finding) => ` Also in this log: ${meanings[finding.kind].says(finding)}`).join('');
-  const text = `${main.text}${source.time === undefined ? '' : ` Logged at ${source.time}.`}${also}`;
+  const text = `${main.text}${shortTimeoutAdvice(main)}${source.time === undefined ? '' : ` Logged at ${source.time}.`}${also}`;
   const judgement = { text, whose, expired, atMs: Number.isNaN(atMs) ? undefined : atMs, silentMs, timeoutMs };
   return { ...client, judgement, main, lines: isRecognised ? linesOf(log, serious) : [] };
 }
@@ -133,13 +134,10 @@ function accountOfFinding(source: LogFinding | undefined): Account | undefined {
   return { text: says(source), whose, expired, atMs: source.lastMs, source, weightMs: effect === 'minor' ? -1 : 0 };
 }
 
-/** The shortest session timeout that a server grants by default. */
-const longPauseMs = 4000;
-
 /** A long pause is an answer by itself, whatever the program uses for its locks. */
 function accountOfPause({ pauses }: ClientLog): Account | undefined {
   const [source] = pauses.toSorted((a, b) => b.pausedMs - a.pausedMs);
-  if (!source || source.pausedMs < longPauseMs) return undefined;
+  if (!source || source.pausedMs < leastTimeoutMs) return undefined;
   const { atMs, pausedMs } = source;
   const text = `${describePause(source)} Any session, lease or lock with a shorter timeout may have expired meanwhile.`;
   return { text, whose: 'client', expired: false, atMs, silentMs: pausedMs, source, weightMs: pausedMs };

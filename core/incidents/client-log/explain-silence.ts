@@ -27,6 +27,18 @@ const isRoughly = (silentMs: number, limitMs: number): boolean =>
 
 const twoThirds = (timeoutMs: number): number => (2 / 3) * timeoutMs;
 
+/** The shortest session timeout that a server grants by default. */
+export const leastTimeoutMs = 4000;
+
+/** @returns a sentence to append if the session's timeout is, or seems to be, the shortest. A client that asks for less gets that. */
+export function shortTimeoutAdvice({ silentMs = NaN, timeoutMs }: { silentMs?: number; timeoutMs?: number }): string {
+  const isLeast =
+    timeoutMs === undefined ? isExactly(silentMs, twoThirds(leastTimeoutMs)) : timeoutMs === leastTimeoutMs;
+  return isLeast
+    ? ' A timeout of 4 s is the least that a server grants by default; your client can ask for a longer one, by default up to 40 s.'
+    : '';
+}
+
 /** Defaults of ZooKeeper and of programs built on it, and other round values. */
 const usualTimeoutsMs = [4, 5, 6, 10, 15, 18, 20, 30, 40, 45, 60, 90, 120, 180, 300].map((seconds) => 1000 * seconds);
 

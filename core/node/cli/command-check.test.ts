@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
+import { findPosix } from '../../../e2e/servers/find-system-feature.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'zootrope-'));
@@ -28,7 +29,7 @@ for (const [target, link] of [
   ['../a', 'c/back'],
   ['self.md', 'self.md'],
 ] as const)
-  symlinkSync(target, join(root, 'docs', link));
+  if (findPosix().found) symlinkSync(target, join(root, 'docs', link));
 
 test.each(['docs', 'docs/*', 'docs/**', 'docs/**/*.{md,mdx,html}', 'd*s'])('%s finds each page once', async (name) => {
   const { exit, stdout, stderr } = await check(relative('', join(root, name)), join(root, 'docs/[slug].md'));

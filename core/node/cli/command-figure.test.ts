@@ -2,6 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileS
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { findPosix } from '../../../e2e/servers/find-system-feature.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
@@ -55,7 +57,7 @@ test.each([
   expect(stderr.split('\n')).toHaveLength(2);
 });
 
-test('what a link points to is not replaced', async () => {
+test('what a link points to is not replaced', needs(findPosix()), async () => {
   const [precious, link] = [join(folder, 'precious.svg'), join(folder, 'link.svg')];
   writeFileSync(precious, 'what was there before');
   symlinkSync(precious, link);

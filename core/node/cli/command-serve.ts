@@ -11,7 +11,7 @@ import { whenToldToStop } from './exit-status.ts';
 import { listening, openControlPort } from './listening.ts';
 import { type Options, readNumber } from './options.ts';
 import { reportTrial } from './report-trial.ts';
-import { readClaim } from '../serve/trial/lock-claim.ts';
+import { readClaim } from '../serve/trial/claim.ts';
 
 const ensembleFlags = ['host', 'servers', 'tick-time', 'max-connections', 'script', 'check'] as const;
 const textFlags = ['seed', 'answer', 'lost-as'] as const;

@@ -26,7 +26,7 @@ const program = (then: string) => [
 test.each([
   [
     'never connects',
-    ['sh', '-c', 'test {hosts} = "$ZK_CONNECT"'],
+    ['--', process.execPath, '-e', 'process.exit("{hosts}" === process.env.ZK_CONNECT ? 0 : 1)'],
     /the program never connected to .* ended with status 0/,
   ],
   [

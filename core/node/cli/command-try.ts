@@ -1,6 +1,6 @@
 import { formatDuration } from '../../text/duration.ts';
 import { timeIn } from '../../trace/time-in.ts';
-import { readClaim } from '../serve/trial/lock-claim.ts';
+import { readClaim } from '../serve/trial/claim.ts';
 import { attempt, brokenIn, attemptHarm, type ProgramRun, type ProgramUnderTest } from '../serve/try/attempt.ts';
 import { firstRun } from '../serve/try/first-run.ts';
 import { inColour, writeErr, writeOut, writeTo } from '../wire/terminal.ts';

@@ -1,7 +1,6 @@
 /** `zootrope run DESIGN.js --on HOST`. The cases run one after the other, each under a chroot of its own. */
 import { inWholeTrace } from '../../authoring/design/real/design-trace.ts';
 import type { RealPlan } from '../../authoring/design/real/real-plan.ts';
-import { unobservedIn } from '../../analysis/facts/observed.ts';
 import { isComplete } from '../../analysis/facts/steps.ts';
 import { formatLongDuration } from '../../text/duration.ts';
 import { UsageError } from '../../text/usage-error.ts';
@@ -10,7 +9,6 @@ import { playDesign } from '../design/play-design.ts';
 import { planInThread } from '../design/run-in-thread.ts';
 import { designStatus } from '../docs/design-verdict.ts';
 import type { TextLocation } from '../docs/report.ts';
-import { Unreachable } from '../wire/reach.ts';
 import { type ConnectString, readOnOption } from '../wire/servers.ts';
 import { judgeDesignTrace, withPlace } from './design-trace.ts';
 import { catchInterruption } from './exit-status.ts';
@@ -18,6 +16,7 @@ import { onEnsemble } from './on-ensemble.ts';
 import type { Options } from './options.ts';
 import { traceFile } from './out-file.ts';
 import { printDesign } from './print-design.ts';
+import { refuseSpoiledRun } from './spoiled-run.ts';
 
 /** Hours cost nothing in simulation, so a design may well sleep for a day. */
 const longestRunMs = 3_600_000;
@@ -29,11 +28,10 @@ export async function runDesignOnEnsemble(code: string, place: TextLocation, opt
   });
   const report = judgeDesignTrace(place.file, trace, place);
   printDesign(report, place, options);
-  if (isComplete(trace) || report.findings.some(({ kind }) => kind !== 'untested')) return designStatus(report);
-  if (unobservedIn(trace)?.why === 'disconnected')
-    throw new Unreachable('the connection to ZooKeeper was lost during the run');
-  // The signal that stopped it decides the status.
-  return 0;
+  if (report.findings.some(({ kind }) => kind !== 'untested')) return designStatus(report);
+  refuseSpoiledRun(trace);
+  // If a signal stopped it, that decides the status.
+  return isComplete(trace) ? designStatus(report) : 0;
 }
 
 function plansOf(code: string): RealPlan[] {

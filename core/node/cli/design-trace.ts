@@ -8,6 +8,7 @@ import { designStatus, located, printDesignWarnings } from '../docs/design-verdi
 import type { TextLocation } from '../docs/report.ts';
 import type { PlayedFence } from './fence-at-line.ts';
 import { printDesign } from './print-design.ts';
+import { refuseSpoiledRun } from './spoiled-run.ts';
 
 /** Lines count in the code that the trace holds, not in its file. */
 const codeIn = (file: string): TextLocation => ({ file: `${file} (design)`, firstLine: 1 });
@@ -31,6 +32,7 @@ export function withPlace(error: unknown, place: TextLocation): unknown {
 export function checkDesignTrace(file: string, trace: Trace, json: boolean | undefined): number {
   const report = judgeDesignTrace(file, trace);
   printDesign(report, codeIn(file), { json });
+  if (report.findings.every(({ kind }) => kind === 'untested')) refuseSpoiledRun(trace);
   return designStatus(report);
 }
 

@@ -1,16 +1,15 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, extname, join, sep } from 'node:path';
-import { globSync, isDynamicPattern } from 'tinyglobby';
 import { resemblesDesign } from '../../embedding/fence/design-spec.ts';
 import { decodeText } from '../../text/decode.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
+import { isPattern, pathsMatching } from './patterns.ts';
 
 export const hasPageExtension = (file: string): boolean => /\.(md|mdx|markdown|html?)$/i.test(file);
 
-/** A name that exists is never a pattern, such as `[slug].md`. */
 export function isFolderOrPattern(operand: string): boolean {
-  return existsSync(operand) ? isFolder(operand) : /[*?[{(]/.test(operand) && isDynamicPattern(asPattern(operand));
+  return isFolder(operand) || isPattern(operand);
 }
 
 /**
@@ -20,7 +19,7 @@ export function isFolderOrPattern(operand: string): boolean {
 export function findPages(operands: readonly string[]): string[] {
   const pages = operands.flatMap((operand) => {
     if (!isFolderOrPattern(operand)) return [operand];
-    const found = isFolder(operand) ? pagesBelow(operand, new Set()) : pagesMatching(asPattern(operand));
+    const found = isFolder(operand) ? pagesBelow(operand, new Set()) : pagesMatching(operand);
     if (found.length > 0) return found;
     throw new UsageError(
       `${operand} ${isFolder(operand) ? 'has' : 'matches'} no page; a page ends in .md, .mdx or .html`,
@@ -44,20 +43,14 @@ function pagesBelow(folder: string, seen: Set<string>): string[] {
 /** Most .txt files aren't sentences, nor most scripts designs, so a pattern has to ask for them. */
 function pagesMatching(pattern: string): string[] {
   const asked = ['txt', 'js', 'mjs', 'cjs'].filter((extension) =>
-    new RegExp(`\\b${extension}\\b[^/]*$`, 'i').test(pattern),
+    new RegExp(`\\b${extension}\\b[^/\\\\]*$`, 'i').test(pattern),
   );
   const isAsked = (path: string): boolean => asked.includes(extname(path).slice(1).toLowerCase());
   // A pattern such as `*.{md,js}` also matches a site's configuration.
   const isFigure = (path: string): boolean => /txt$/i.test(path) || resemblesDesign(decodeText(readFileSync(path)));
   const isPage = (path: string): boolean => hasPageExtension(path) || (isAsked(path) && isFigure(path));
-  // `ignore` only applies below `cwd`, so the search starts at the folder before the first wildcard.
-  const [base = ''] = /^[^*?[{(\\]*\//.exec(pattern) ?? [];
-  const rest = pattern.slice(base.length);
-  const ignore = rest.includes('node_modules') ? [] : ['**/node_modules/**'];
   const seen = new Set<string>();
-  return globSync(rest, { cwd: base || '.', ignore, onlyFiles: false, expandDirectories: false })
-    .sort()
-    .map((path) => join(base, path))
+  return pathsMatching(pattern)
     .filter((path) => !leadsUp(path))
     .flatMap((path) => (isFolder(path) ? pagesBelow(path, seen) : isPage(path) ? path : []));
 }
@@ -74,6 +67,5 @@ function isFirstVisit(path: string, seen: Set<string>): boolean {
   return isFirst;
 }
 
-const asPattern = (operand: string): string => operand.replaceAll(sep, '/');
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();

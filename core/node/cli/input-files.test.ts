@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, test } from 'vitest';
+import { findSystemFile } from '../../../e2e/servers/find-system-feature.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
@@ -49,9 +51,6 @@ const latin = Buffer.from('Café\n```zootrope\nana takes /lock\n```\n', 'latin1'
 
 test.each([
   ['a binary text', ['run', packed], 'is not a text file'],
-  ['a binary trace', ['check', '/dev/zero'], 'is not a text file'],
-  ['an endless text', ['run', '/dev/zero'], 'the limit is 16 MB'],
-  ['an endless script', ['serve', '--port', '0', '--script', '/dev/zero'], 'the limit is 1 MB'],
   ['a folder', ['run', join(folder, 'folder.txt')], 'it is a folder'],
   ['a path through a file', ['check', `${packed}/run.ndjson`], 'a part of its path is not a folder'],
   ['a damaged header', ['open', saved('a.ndjson', clientTrace.replace(/"seed":\d+/, '"seed":null'))], 'line 1: "seed"'],
@@ -63,10 +62,28 @@ test.each([
   ],
   ['half a header', ['open', saved('b.ndjson', clientTrace.slice(0, 50))], 'line 1: the header is cut short'],
   ['a page that --write would damage', ['check', '--write', saved('latin.md', latin)], 'is not in UTF-8'],
-])('%s is a 2 and one line', async (_what, args, message) => {
+  ['a pattern without a match', ['open', join(folder, '*.nothing')], 'matches no file'],
+])('%s is a 2 and one line', expectRefusal);
+
+test.each([
+  ['a binary trace', ['check', '/dev/zero'], 'is not a text file'],
+  ['an endless text', ['run', '/dev/zero'], 'the limit is 16 MB'],
+  ['an endless script', ['serve', '--port', '0', '--script', '/dev/zero'], 'the limit is 1 MB'],
+])('%s is a 2 and one line', needs(findSystemFile('/dev/zero')), expectRefusal);
+
+test('open expands a pattern that no shell has', async () => {
+  const names = ['ana', 'ben', 'cy'].map((name) => `docs/examples/incident/traces/${name}.ndjson`);
+  const expanded = await callZootrope('open', ...names, '--json');
+  expect(await callZootrope('open', 'docs/examples/incident/traces/*.ndjson', '--json')).toEqual({
+    ...expanded,
+    exit: 0,
+  });
+});
+
+async function expectRefusal(_what: string, args: string[], message: string) {
   const { exit, stdout, stderr } = await callZootrope(...args);
   expect([exit, stdout, stderr.trimEnd().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
-});
+}
 
 test.each<[string, (text: string) => Buffer]>([
   ['UTF-8 with a mark', (text) => Buffer.from(`\uFEFF${text}`)],

@@ -4,7 +4,7 @@ import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { findSystemFile } from '../../../e2e/servers/find-system-feature.ts';
+import { findPosix, findSystemFile } from '../../../e2e/servers/find-system-feature.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
@@ -19,7 +19,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const run = ['run', 'timing-not-load/lock', '--set', 'callers=3'];
 
-test('a pipe is written to, and stays a pipe', async () => {
+test('a pipe is written to, and stays a pipe', needs(findPosix()), async () => {
   execFileSync('mkfifo', [path('pipe')]);
   const reader = spawn('cat', [path('pipe')]);
   let read = '';
@@ -31,7 +31,7 @@ test('a pipe is written to, and stays a pipe', async () => {
   expect(read).toMatch(/"kind":"end".*\n$/);
 });
 
-test('what a link points to is not replaced, nor is the link', async () => {
+test('what a link points to is not replaced, nor is the link', needs(findPosix()), async () => {
   writeFileSync(path('precious'), 'what was there before');
   symlinkSync('precious', path('link'));
   const stderr = `zootrope: ${path('link')} is a link to precious; give the name of the file itself\n`;

@@ -2,6 +2,8 @@ import { cpSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlink
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { findPosix } from '../../../e2e/servers/find-system-feature.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { protectInputs } from './protect-inputs.ts';
 
@@ -11,11 +13,13 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 cpSync('core/node/fixtures/restarted', path('data'), { recursive: true });
 for (const name of ['own.txt', 'own.part', 'page.md', 'app.log']) writeFileSync(path(name), 'ana takes /lock\n');
-symlinkSync('own.txt', path('soft.txt'));
 linkSync(path('own.txt'), path('hard.txt'));
 mkdirSync(path('sent'));
-symlinkSync('../app.log', path('sent/app.log'));
-symlinkSync('.', path('sent/loop'));
+if (findPosix().found) {
+  symlinkSync('own.txt', path('soft.txt'));
+  symlinkSync('../app.log', path('sent/app.log'));
+  symlinkSync('.', path('sent/loop'));
+}
 
 test.each([
   ['run @own.txt', 'own.txt'],
@@ -30,7 +34,7 @@ test.each([
   ['open @data @sent', 'app.log'],
   ['open @data --client ana=@app.log', 'app.log'],
   ['try false @own.txt', 'own.txt'],
-])('%s --out %s is refused', async (line, out) => {
+])('%s --out %s is refused', needs(findPosix()), async (line, out) => {
   const args = line.split(' ').map((word) => word.replace('@', `${folder}/`));
   expect(await callZootrope(...args, '--out', `${folder}/${out}`)).toEqual({
     exit: 2,

@@ -3,6 +3,7 @@ import type { Comparison } from '../../analysis/check/comparison.ts';
 import { compareTextRuns } from '../../authoring/language/compare-runs.ts';
 import { canInject, classifyTarget, describeRefusal } from '../../simulator/scenario/faults.ts';
 import { UsageError } from '../../text/usage-error.ts';
+import type { Trace } from '../../trace/record.ts';
 import type { TextLocation } from '../docs/report.ts';
 import { proofOf, type Proof } from '../../authoring/language/prove.ts';
 import { sessionTimeoutOf } from '../../authoring/language/parse/settings.ts';
@@ -19,7 +20,7 @@ export async function proveOnEnsemble(
   place: TextLocation,
   simulated: TextRun,
   options: Options,
-): Promise<{ proof: Proof; comparison: Comparison }> {
+): Promise<{ proof: Proof; comparison: Comparison; realTrace: Trace }> {
   const refusal = refusalOf(simulated);
   if (refusal)
     throw new UsageError(
@@ -34,7 +35,7 @@ export async function proveOnEnsemble(
     play: (live) => playText(live, planned),
   });
   const real = judgeRealRun(trace, { draws: false });
-  return { proof: proofOf(real, trace.header.seed), comparison: compareTextRuns(simulated, real) };
+  return { proof: proofOf(real, trace.header.seed), comparison: compareTextRuns(simulated, real), realTrace: trace };
 }
 
 function refusalOf({ script, scenario }: TextRun): { line: number; says: string } | undefined {
