@@ -26,7 +26,7 @@ export default function zootrope(options?: FenceOptions) {
   };
 }
 
-const kindOf = ({ lang, meta }: Node) => fenceKind(`${lang} ${meta}`);
+const kindOf = ({ lang, meta, value = '' }: Node) => fenceKind(`${lang} ${meta}`, value);
 
 function fencesUnder(node: Node): Node[] {
   return node.type === 'code' && kindOf(node) ? [node] : (node.children ?? []).flatMap(fencesUnder);

@@ -21,7 +21,7 @@ export default function zootrope(options?: FenceOptions) {
       { lang, meta, value, position }: Code,
       { fileURL }: { fileURL?: URL | undefined },
     ): { rawHtml: string } | undefined {
-      const kind = fenceKind(`${lang} ${meta}`);
+      const kind = fenceKind(`${lang} ${meta}`, value);
       if (!kind) return undefined;
       const file = fileURL ? fileURLToPath(fileURL) : 'page';
       return { rawHtml: fenceMarkup(value, { file, firstLine: (position?.start.line ?? 0) + 1, kind }, options) };

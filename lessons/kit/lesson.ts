@@ -15,6 +15,7 @@ import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incidents/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
+import { baselineTitle } from './element/settings.ts';
 import { baseline, type Claim, type Edition, type LogReading, type Model, type Variant } from './model.ts';
 import { withGoal } from './outcome/note.ts';
 import type { Event } from './story/events.ts';
@@ -259,7 +260,7 @@ export function edition<K extends string>(parts: EditionParts<K>): Pick<Model, '
   const { lanes, bands = [], axisMs, latencyMs } = parts;
   const [startMs, endMs] = typeof axisMs === 'object' ? axisMs : [undefined, axisMs];
   const variants: Record<string, VariantParts<K>> = {
-    [baseline]: { title: 'The code as it is', summary: 'Costs nothing, and doesn’t help.' },
+    [baseline]: { title: baselineTitle, summary: 'Costs nothing, and doesn’t help.' },
     ...parts.remedies,
     ...parts.variants,
   };

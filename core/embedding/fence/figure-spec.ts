@@ -1,5 +1,10 @@
 import type { AttributeReader } from '../../../lessons/kit/element/attributes.ts';
-import { type FigureSettingName, settingIn, settingNames } from '../../../lessons/kit/element/settings.ts';
+import {
+  baselineTitle,
+  type FigureSettingName,
+  settingIn,
+  settingNames,
+} from '../../../lessons/kit/element/settings.ts';
 import { type Diagnostic, diagnosticAt } from '../../authoring/language/parse/diagnostic.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
 
@@ -57,7 +62,8 @@ export function captionFrom(
   title: string | undefined,
   ...sentences: (string | undefined)[]
 ): string {
-  const heading = settings.caption?.value ?? title;
+  // A figure shows no code.
+  const heading = settings.caption?.value ?? title?.replace(`: ${baselineTitle}`, ', without a fix');
   return [heading?.replace(/[^.?!…]$/, '$&.'), ...sentences].filter(Boolean).join(' ');
 }
 

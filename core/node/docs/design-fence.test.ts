@@ -16,6 +16,7 @@ const nodeOf = (value: string, meta: string) => ({
   position: { start: { line: 3 } },
 });
 const options = { strict: true };
+const ana = "participant('Ana');";
 
 const tools: Record<string, (code: string, meta: string) => string> = {
   'markdown-it': (code, meta) => new MarkdownIt().use(markdownIt, options).render(pageOf(code, meta)),
@@ -34,12 +35,26 @@ describe.each(Object.entries(tools))('%s', (_name, render) => {
     expect(render(lastSeat, 'title="zootrope"')).not.toContain('figure');
   });
 
+  test.each([
+    "import { connect } from 'zootrope/client';\nconst zk = await connect(hosts);",
+    "import { store } from './db.js';\nstore(rows.at(0));",
+    'md.use(zootrope);',
+  ])('leaves ordinary code under the title “zootrope” alone: %j', (code) => {
+    expect(render(code, 'zootrope')).not.toContain('figure');
+    expect(scanFences(`~~~ts zootrope\n${code}\n~~~`, 'markdown')).toEqual({ fences: [], warnings: [] });
+  });
+
   test('fails at the page’s line of a false claim', () => {
     expect(() => render(soldTwice, 'zootrope')).toThrow('page:9: ✗');
   });
 });
 
 const draw = (code: string): string => drawnPage(pageOf(code, 'zootrope'), 'page', options);
+
+test('a search index that strips the tags finds each label as a word', () => {
+  const words = new MarkdownIt().use(markdownIt).render('```zootrope\nview: messages\nBrowser calls Gateway\n```');
+  expect(words.replace(/<[^>]*>/g, '')).not.toMatch(/[a-z.][A-Z]/);
+});
 
 test('settings stand above the code, which keeps its lines', () => {
   expect(draw(`caption: Our shop\nat: 1s\n${lastSeat}`)).toContain('<figcaption>Our shop</figcaption>');
@@ -56,12 +71,14 @@ test('after an endless loop the next fence is drawn, and its labels stay text', 
 
 test('a fence with the wrong name is told the right one', () => {
   expect(() => drawnPage(`~~~zootrope\n${lastSeat}\n~~~`, 'page', options)).toThrow('"js zootrope"');
-  const page = ['ts zootrope', 'js zootrop', 'js', 'js zootrope.js'].map((info) => `~~~${info}\n~~~\n`).join('');
-  expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], warnings: [{ line: 1 }, { line: 3 }] });
+  const page = ['ts zootrope', 'js zootrop', 'js', 'js zootrope.js']
+    .map((info) => `~~~${info}\n${ana}\n~~~\n`)
+    .join('');
+  expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], warnings: [{ line: 1 }, { line: 4 }] });
 });
 
 test('a name that comes after a title is not skipped in silence, unless it is part of the title', () => {
-  const page = '~~~js title="a.js" zootrope\n~~~\n~~~js title="the zootrope plugin"\n~~~\n';
+  const page = `~~~js title="a.js" zootrope\n${ana}\n~~~\n~~~js title="the zootrope plugin"\n${ana}\n~~~\n`;
   expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], warnings: [{ line: 1 }] });
 });
 

@@ -1,3 +1,4 @@
+import { resemblesDesign } from '../../embedding/fence/design-spec.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
 import type { Block } from './block-scanner.ts';
 import { bodyOf, scanBlocks, scanStandardBlocks, type PageSyntax } from './markdown.ts';
@@ -6,10 +7,18 @@ import { countLineBreaks } from '../../text/line-breaks.ts';
 export type FenceKind = 'text' | 'design';
 
 /** @param info what follows a fence's opening mark. @returns undefined for a fence that isn't ours. */
-export function fenceKind(info: string): FenceKind | undefined {
+export function fenceKind(info: string, content: string): FenceKind | undefined {
   const [language = '', name] = wordsOf(info);
   if (language === 'zootrope') return 'text';
-  return /^(js|javascript)$/i.test(language) && name === 'zootrope' ? 'design' : undefined;
+  return /^(js|javascript)$/i.test(language) && name === 'zootrope' && mayBeDesign(content) ? 'design' : undefined;
+}
+
+/** Some sites take the word after the language as a title, so `js zootrope` may also head an example of using the package. */
+function mayBeDesign(code: string): boolean {
+  const isModule = /^\s*(import|export)\s|\brequire\(/m.test(code);
+  const usesOurNames = /(?<![\w$.])((participant|store|zookeeper|at|claim(\.\w+)?)\s*\(|participant\s*\))/.test(code);
+  // A module may have functions of its own with these names.
+  return isModule ? resemblesDesign(code) : usesOurNames;
 }
 
 /** A quoted title counts as one word. */
@@ -66,14 +75,14 @@ function ourFence({ type, from, to, firstLine, info, content, markup }: Block): 
   const name = isScript(language) ? (others.find((word) => word === 'zootrope') ?? others[0] ?? '') : language;
   if (name !== 'zootrope' && didYouMean(name, ['zootrope']) === undefined) return [];
   // Some tools take a file's name there, such as zootrope.js.
-  if (isScript(language) && !/^\w+$/.test(name)) return [];
+  if (isScript(language) && !(/^\w+$/.test(name) && mayBeDesign(content))) return [];
   const fence: Fence = {
     line: from + 2,
     text: content.trimEnd(),
     lastLine: to,
     before: firstLine.split(markup, 1)[0]!,
   };
-  if (fenceKind(info) === 'design') fence.isDesign = true;
+  if (fenceKind(info, content) === 'design') fence.isDesign = true;
   if (countLineBreaks(content) + 1 === to - from) fence.missingMark = markup;
   return [{ name, info, fence }];
 }
@@ -91,14 +100,17 @@ export interface FenceWarning {
 
 export function scanFences(page: string, syntax: PageSyntax): { fences: Fence[]; warnings: FenceWarning[] } {
   const all = allFences(page, syntax);
-  return { fences: all.flatMap(({ info, fence }) => (fenceKind(info) ? fence : [])), warnings: warningsOf(all) };
+  return {
+    fences: all.flatMap(({ info, fence }) => (fenceKind(info, fence.text) ? fence : [])),
+    warnings: warningsOf(all),
+  };
 }
 
 function warningsOf(all: readonly NamedFence[]): FenceWarning[] {
   const warn = (message: string, fences: typeof all) => fences.map(({ fence }) => ({ line: fence.line - 1, message }));
-  const misspelt = all.filter(({ info }) => !fenceKind(info));
+  const misspelt = all.filter(({ info, fence }) => !fenceKind(info, fence.text));
   const withSettings = all.filter(
-    ({ info }) => fenceKind(info) === 'text' && /\b(view|lesson|machine) ?[=:]/.test(info),
+    ({ info, fence }) => fenceKind(info, fence.text) === 'text' && /\b(view|lesson|machine) ?[=:]/.test(info),
   );
   return [
     ...warn(

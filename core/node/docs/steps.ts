@@ -1,4 +1,4 @@
-import { deflateSync } from 'node:zlib';
+import { strToU8, zlibSync } from 'fflate/browser';
 import type { PackedSteps } from '../../embedding/stepper/packed-steps.ts';
 import { element, type Element } from '../../pictures/frame/figure/svg.ts';
 import type { StaticView } from '../views/index.ts';
@@ -57,5 +57,6 @@ function pack(view: StaticView, count: number): string {
     drawings: stop === initial ? [] : drawingsAt(view, stop).map(indexOf),
   }));
   const json = `{"nodes":[${[...nodes.keys()].join()}],"steps":${JSON.stringify(steps)},"initial":${kept.indexOf(initial)}}`;
-  return deflateSync(json).toString('base64');
+  // Node's own zlib differs between its builds, and so would a page.
+  return Buffer.from(zlibSync(strToU8(json))).toString('base64');
 }

@@ -21,3 +21,6 @@ export function settingIn(line: string): FigureSettingName | undefined {
   const word = /^\s*([a-z]+)\s*:/i.exec(line)?.[1]!.toLowerCase();
   return settingNames.find((name) => name === word);
 }
+
+/** The title of a lesson's first variant, for pages that show its code. */
+export const baselineTitle = 'The code as it is';

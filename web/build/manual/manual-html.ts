@@ -60,7 +60,7 @@ export function manualHtml(markdown: string, context: ManualContext): { article:
         return scrolling(new Renderer().table.call(this, token).replaceAll('<th></th>', '<td></td>'));
       },
       code(token) {
-        const kind = fenceKind(token.lang ?? '');
+        const kind = fenceKind(token.lang ?? '', token.text);
         if (kind === 'design') return codeHtml(token) + (context.designs?.get(token.text.trimEnd()) ?? '');
         return codeHtml(token) + (kind ? figureHtml(token.text) : '');
       },
