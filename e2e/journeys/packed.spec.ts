@@ -261,28 +261,56 @@ test.describe('the manual’s Playwright project', () => {
     cpSync(join(unpacked, 'node_modules/zootrope/docs/examples/playwright'), folder, { recursive: true });
     rmSync(unpacked, { recursive: true });
     const manual = readFileSync(join(repository, 'docs/testing.md'), 'utf8');
-    const [config, spec] = [...manual.matchAll(/```js\n(.*?)```/gs)].map(([, code]) => code);
-    expect(readFileSync(join(folder, 'playwright.config.js'), 'utf8')).toContain(config);
-    expect(readFileSync(join(folder, 'seats.spec.js'), 'utf8')).toContain(spec);
+    const [config, spec] = [...manual.matchAll(/```ts\n(.*?)```/gs)].map(([, code]) => code);
+    expect(readFileSync(join(folder, 'playwright.config.ts'), 'utf8')).toContain(config);
+    expect(readFileSync(join(folder, 'seats.spec.ts'), 'utf8')).toContain(spec);
     const packages = [join(packed, readdirSync(packed)[0]!), `@playwright/test@${test.info().config.version}`];
     execFileSync('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', ...packages], { cwd: folder });
     await useFreePorts(folder, { launchOptions });
   });
   test.afterAll(() => rmSync(folder, { recursive: true }));
 
+  test('compiles strictly, as do the guides’ snippets, without assertions or casts', () => {
+    const guides = ['testing', 'testing-calls'].map((name) =>
+      readFileSync(join(repository, `docs/${name}.md`), 'utf8'),
+    );
+    const snippets = [...guides.join('').matchAll(/```ts\n(.*?)```/gs)].map(([, code]) => code!);
+    const sources = readdirSync(folder).filter((name) => name.endsWith('.ts'));
+    for (const code of [...snippets, ...sources.map((name) => readFileSync(join(folder, name), 'utf8'))])
+      expect(code.replace(/^import .*|\/\/.*|\/\*\*.*/gm, '')).not.toMatch(/[\w)\]]!(?!=)|\bas [A-Za-z]|\bany\b|@ts-/);
+    const guide = join(folder, 'guide');
+    cpSync(join(repository, 'e2e/fixtures/playwright/guide'), guide, { recursive: true });
+    link(folder, 'vitest');
+    for (const [at, code] of snippets.entries()) {
+      const runner = code.includes('zooService') ? 'zootrope/playwright' : 'vitest';
+      const imports = code.startsWith('import') ? '' : `import { expect, test } from '${runner}';\n`;
+      writeFileSync(join(guide, `${at}.ts`), imports + code);
+    }
+    const tsc = join(folder, 'node_modules/typescript/bin/tsc');
+    expect(spawnSync(process.execPath, [tsc], { cwd: folder, encoding: 'utf8' })).toMatchObject({
+      stdout: '',
+      status: 0,
+    });
+    rmSync(guide, { recursive: true });
+  });
+
   test('passes without warnings, with a backend for each worker', async () => {
-    const results = await runPlaywright(folder, ['seats', '--config', 'parallel.config.js']);
+    const results = await runPlaywright(folder, ['seats', '--config', 'parallel.config.ts']);
     const clean = { status: 'passed', errors: [], annotations: [] };
-    expect(results).toMatchObject([clean, clean, clean]);
+    expect(results).toMatchObject([clean, clean, clean, clean]);
     expect(new Set(results.map(({ parallelIndex }) => parallelIndex)).size).toBe(2);
   });
 
-  test('fails only the test that finds its bug', async () => {
+  test('fails only the tests that find its bug', async () => {
     const results = await runPlaywright(folder, ['seats'], { BUG: '1' });
-    expect(results.map(({ status }) => status)).toEqual(['failed', 'passed', 'passed']);
-    const { errors, attachments } = results[0]!;
-    expect(errors.at(-1)!.message.replace(/\s+/g, ' ')).toContain('by shop after it had lost the lock');
-    expect(attachments.map(({ name }) => name)).toEqual(expect.arrayContaining(['zootrope-figure', 'zootrope-run']));
+    expect(results.map(({ status }) => status)).toEqual(['failed', 'failed', 'passed', 'passed']);
+    for (const [at, harm] of ['POST /charges was sent', 'one write'].entries()) {
+      const { errors, attachments } = results[at]!;
+      expect(errors.at(-1)!.message.replace(/\s+/g, ' ')).toMatch(
+        new RegExp(`${harm}.* by shop after it had lost the lock`),
+      );
+      expect(attachments.map(({ name }) => name)).toEqual(expect.arrayContaining(['zootrope-figure', 'zootrope-run']));
+    }
   });
 
   test('shares its backend between workers, whatever becomes of their tests', async () => {
@@ -299,7 +327,7 @@ test('the manual’s Vitest example passes', () => {
   const folder = installed();
   link(folder, 'valibot', 'xstate', 'vitest');
   const manual = readFileSync(join(folder, 'node_modules/zootrope/docs/testing.md'), 'utf8');
-  writeFileSync(join(folder, 'report.test.ts'), /```ts\n(.*?)```/s.exec(manual)![1]!);
+  writeFileSync(join(folder, 'report.test.ts'), /```ts\n(.*?)```/s.exec(manual.split('# In a Node test\n')[1]!)![1]!);
   const { status, stderr } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run'], {
     cwd: folder,
     encoding: 'utf8',
@@ -348,7 +376,7 @@ test('the service answers by request, and takes a page’s own, as its guide say
   const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
   const files = {
     'playwright.config.mjs': `export default ${JSON.stringify(config)};`,
-    'pay.spec.mjs': exampleOf('From a page'),
+    'pay.spec.mts': exampleOf('From a page'),
     'resume.mjs': exampleOf('Answer by request'),
     'types.mts': `import { mergeTests } from 'playwright/test';
       import { test } from 'zootrope/playwright';

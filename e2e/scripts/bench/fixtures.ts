@@ -1,6 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import ts from 'typescript';
 import { runPlaywright, useFreePorts } from '../../playwright/playwright-project.ts';
 import { interleaved, ratio, type Measure } from './rounds.ts';
 import { root } from './site.ts';
@@ -49,7 +50,14 @@ async function createProject(folder: string): Promise<void> {
     symlinkSync(join(root, 'node_modules', name), join(modules, name));
   symlinkSync('../zootrope/dist/core/node/cli.js', join(modules, '.bin/zootrope'));
   // The checkout has the runner under its other name.
-  const config = join(folder, 'playwright.config.js');
-  writeFileSync(config, readFileSync(config, 'utf8').replace('@playwright/test', 'playwright/test'));
+  const config = join(folder, 'playwright.config.ts');
+  const text = readFileSync(config, 'utf8').replace('@playwright/test', 'playwright/test');
+  // Compiling the app for each test would count against its own backend.
+  writeFileSync(config, text.replace('npx tsx server.ts', 'node server.js'));
+  const code = ts.transpile(readFileSync(join(folder, 'server.ts'), 'utf8'), {
+    target: ts.ScriptTarget.ES2023,
+    module: ts.ModuleKind.ES2022,
+  });
+  writeFileSync(join(folder, 'server.js'), code);
   await useFreePorts(folder, {});
 }

@@ -4,6 +4,13 @@ import { expect, test } from 'zootrope/playwright';
 // Znodes outlive a test, so each test and each retry books a new seat.
 test.beforeEach(({ page }) => page.goto(`/seats/${randomInt(1_000_000)}`));
 
+test('a shop that loses its lock does not retry the payment', async ({ page, zoo, zooService }) => {
+  await zooService.fault('the bank takes 3 s. the bank fails the next call with 503');
+  await zoo.fault('1 s after shop holds the lock: expire shop');
+  await page.getByRole('button', { name: 'Book' }).click();
+  await expect(page.getByRole('status')).toContainText('Not booked');
+});
+
 test('a shop that loses its lock books nothing', async ({ page, zoo, zooService }) => {
   await zooService.fault('the bank takes 3 s');
   await zoo.fault('1 s after shop holds the lock: expire shop');
