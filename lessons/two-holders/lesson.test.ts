@@ -26,6 +26,13 @@ describe('claims that can fail do', () => {
   });
 });
 
+test('a pause shorter than the timeout can make two holders, and a longer one may not', () => {
+  const { variant } = choose(lesson, { variant: 'as-written' });
+  const twoBelieve = (silentFromMs: number, silenceMs: number) =>
+    verdicts(variant, run('as-written', { silentFromMs, silenceMs })).find(({ id }) => id === 'two-believe')!.verdict;
+  expect([twoBelieve(3300, 9000), twoBelieve(500, 11_000)]).toEqual(['holds', 'broken']);
+});
+
 test('with the token no knob lets a late write through', () => {
   for (const sessionTimeoutMs of [4000, 40_000])
     for (const silenceMs of [0, 60_000])

@@ -48,7 +48,7 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
       'token 1 only once Bo has written with 2',
     ],
     [isUnlocked, 'Ana wrote anyway', 'Ana wasn’t told', 'that the lock is hers: two holders'],
-    [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'token 1 for Ana, then 2 for Bo'],
+    [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'gives Ana token 1, and Bo 2'],
     [expiredMs <= nowMs, `Took her lock at ${duration(expiredMs)}`, 'ZooKeeper gives Bo the lock'],
     [isOrderly, 'No harm', 'Still one holder', 'Bo will write next'],
     [
