@@ -265,7 +265,9 @@ test.describe('the manual’s Playwright project', () => {
     expect(readFileSync(join(folder, 'playwright.config.ts'), 'utf8')).toContain(config);
     expect(readFileSync(join(folder, 'seats.spec.ts'), 'utf8')).toContain(spec);
     const packages = [join(packed, readdirSync(packed)[0]!), `@playwright/test@${test.info().config.version}`];
-    execFileSync('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', ...packages], { cwd: folder });
+    // Vite's `build`, in an earlier test, sets NODE_ENV to production.
+    const options = ['--include=dev', '--no-audit', '--no-fund', '--prefer-offline'];
+    execFileSync('npm', ['install', ...options, ...packages], { cwd: folder });
     await useFreePorts(folder, { launchOptions });
   });
   test.afterAll(() => rmSync(folder, { recursive: true }));

@@ -80,3 +80,9 @@ test('both drawings name the fault beside a long name, and the verdict follows t
   for (const drawing of html.split('<svg').slice(1)) expect(drawing).toContain('>frozen for 20 s<');
   expect(html).toContain('<figcaption>Our outage. Expected: a late write. True.');
 });
+
+test('a storm’s caption leads with the calls that still wait', () => {
+  expect(drawn('lesson: how-retries-work/storm', { steps: false })).toMatch(
+    /\d+ calls are still waiting at the end, and only/,
+  );
+});
