@@ -134,7 +134,7 @@ const today = lesson({
     },
     corrected: {
       title: 'Save only if nothing has changed',
-      summary: 'Sometimes Bo is refused, and has to look and save again.',
+      summary: 'Every writer needs code that handles a refusal.',
       ...versioned,
     },
     hybrid: {

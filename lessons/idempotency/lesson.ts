@@ -130,7 +130,7 @@ export default lesson({
   remedies: {
     lock: {
       title: 'Lock the order while charging',
-      summary: 'The others have to wait for it.',
+      summary: 'A slow bank holds up every request for that order.',
       cast: selling(lockFirst),
       script: requests(sameOrder, 'order-lock'),
       axisMs: 600,

@@ -62,7 +62,7 @@ export function remediesWith<Cast>(castOf: (form: QuorumForm, quorum?: number) =
     },
     saga: {
       title: 'Roll back the silent servers, too',
-      summary: 'A reader may see a value that then vanishes.',
+      summary: 'One more round trip, which can fail too.',
       cast: castOf('saga'),
     },
     corrected: {

@@ -115,7 +115,7 @@ export default lesson({
     },
     'slow-polling': {
       title: 'One new task, and a poll every 30 s',
-      summary: 'The task waits for the next poll.',
+      summary: 'Idle workers keep asking, even when nothing changes.',
       ...quietPool({ ...asWritten, skipsClaimed: true }, { sleepMs: 30_000 }),
     },
     six: {

@@ -82,7 +82,7 @@ export default lesson({
     },
     'short-term': {
       title: 'Check inside, and shorten the lock timeout to 4 s',
-      summary: 'Redis now takes the lock from healthy work.',
+      summary: 'Now shorter pauses cost the lock, too.',
       knobs: { termMs: 4000 },
       cast: workers({ checks: true }),
     },
