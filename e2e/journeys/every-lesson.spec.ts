@@ -112,7 +112,7 @@ async function openRecordings(page: Page, measure: Measure): Promise<void> {
 /** The link to Explore names the run on the stage. */
 async function runOn(page: Page): Promise<string> {
   await atRest(page);
-  return (await page.locator('header .explore').getAttribute('href'))!.replace(/&at=\d+/, '');
+  return (await page.getByLabel('Explore this run').getAttribute('href'))!.replace(/&at=\d+/, '');
 }
 
 async function answer(page: Page, measure: Measure): Promise<void> {

@@ -162,6 +162,7 @@ for (const path of ['two-holders.html', 'explore.html#/two-holders/as-written', 
   test(`${path} has the search, too`, async ({ page }) => {
     await page.goto(path);
     const button = page.getByRole('button', { name: 'Search' });
+    if (path === 'two-holders.html') await page.getByRole('button', { name: 'Menu' }).click();
     await button.click();
     await expect(field(page)).toBeFocused();
     await page.keyboard.press('Escape');

@@ -27,7 +27,6 @@
 <div class="row wrap">
   {#if sentences}<a class="quiet link" href="./write.html{textFragment(sentences)}">Try it with your numbers</a>{/if}
   {#if story.map}<a class="quiet link spare" href="./{story.id}-map.html{location.search}">{story.map}</a>{/if}
-  {#if first.kind !== 'live'}<a class="quiet link reading" href="./{story.id}-read.html">One page</a>{/if}
   <button type="button" class="quiet link" onclick={share}>
     <span aria-live="polite">{isLinkCopied ? 'Link copied' : 'Share'}</span>
   </button>
@@ -42,12 +41,6 @@
     min-width: 40px;
     height: 40px;
     font-size: max(14px, 0.88em);
-  }
-  /* The header has this link. */
-  @media (min-width: 701px) {
-    .reading {
-      display: none;
-    }
   }
   @media (max-width: 600px) {
     .spare {

@@ -1,6 +1,7 @@
 import { flushSync, hydrate, mount } from 'svelte';
 import '../../player/legend.css';
 import { yieldToInput } from '../../site/yield-to-input.ts';
+import { currentCourse } from '../course/current-course.ts';
 import type { PageStory } from './beat-players.ts';
 import { beatIn } from './navigation.svelte.ts';
 import StoryPage from './StoryPage.svelte';
@@ -13,7 +14,7 @@ void yieldToInput().then(start);
 /** Takes over the prerendered first beat, so that the browser doesn't build it and lay it out again. */
 function start(): void {
   const poster = first.hidden ? undefined : first.querySelector('.poster')?.innerHTML;
-  const props = { story, poster, hash: location.hash };
+  const props = { story, poster, hash: location.hash, course: currentCourse() };
   first.onclick = null;
   document.getElementById('loading')!.remove();
   if (poster === undefined || beatIn(location.hash, story.beats) !== 0) {
