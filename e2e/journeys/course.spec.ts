@@ -66,7 +66,7 @@ test('somebody puts a course together, and somebody else follows its link', asyn
   ]);
   await page.getByRole('link', { name: 'Begin' }).click();
   await page.goto(`${page.url()}#9`);
-  await page.getByRole('link', { name: 'Next in On call' }).click();
+  await page.getByRole('link', { name: 'Next: A silent server' }).click();
   await expect(page).toHaveURL(/session\.html/);
 });
 
@@ -79,7 +79,7 @@ test('a ready course begins with its primer, which leads on to the first lesson'
     .getByRole('link', { name: /^Beat \d+ of/ })
     .last()
     .click();
-  await expect(page.getByRole('link', { name: 'Next in Charge once' })).toHaveAttribute(
+  await expect(page.getByRole('link', { name: 'Next: Did it happen?' })).toHaveAttribute(
     'href',
     /did-it-happen\.html\?course=/,
   );

@@ -4,10 +4,10 @@ test('the home page is complete before any script is there', async ({ page }) =>
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('See why it broke.');
-  await expect(page.getByRole('img', { name: 'Your app' })).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeVisible();
-  await page.getByRole('link', { name: 'Start here' }).click();
-  await expect(page).toHaveURL(/how-sessions-work\.html$/);
+  await expect(page.getByRole('img', { name: 'ZooKeeper' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Our lock let two workers in' })).toBeVisible();
+  await page.getByRole('link', { name: 'Start the essentials' }).click();
+  await expect(page).toHaveURL(/how-sessions-work\.html\?course=essentials$/);
 });
 
 test('a lesson shows its system before any script is there', async ({ page }) => {

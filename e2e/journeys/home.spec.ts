@@ -16,15 +16,18 @@ const system = (page: Page) => page.getByRole('figure').getByRole('img');
 // A running system would take CPU time from the journeys beside these.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('the system runs, one press trips its breaker, and it can be paused', async ({ page }) => {
+test('the system runs, one press makes two holders, and it can be paused', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('');
   await expect(button(page, 'Pause')).toBeVisible();
   expect(await isMoving(system(page))).toBe(true);
-  await button(page, 'Break the service').click();
-  await expect(page.locator('#reply')).toContainText('The breaker tripped.');
   await button(page, 'Pause').click();
   expect(await isMoving(system(page))).toBe(false);
+  await button(page, 'Play').click();
+  await button(page, 'Freeze the holder').click();
+  await expect(page.locator('#reply')).toContainText('Two holders.', { timeout: 20_000 });
+  await page.getByRole('link', { name: 'See why, and how to stop it' }).click();
+  await expect(page).toHaveURL(/two-holders\.html$/);
 });
 
 test('a press counts before any script is there, and with reduced motion it shows its result', async ({ page }) => {
@@ -33,27 +36,33 @@ test('a press counts before any script is there, and with reduced motion it show
   const released = once(scripts, 'release');
   await page.route('**/*.js', (route) => released.then(() => route.continue()));
   await page.goto('', { waitUntil: 'commit' });
-  await expect(system(page)).toContainText('closed');
-  await button(page, 'Break the service').click();
+  await expect(system(page)).toContainText('holder');
+  await button(page, 'Freeze the holder').click();
   scripts.emit('release');
-  await expect(page.locator('#reply')).toContainText('The breaker tripped.');
-  await expect(system(page)).not.toContainText('closed');
+  await expect(page.locator('#reply')).toContainText('Ana woke, and erased Bo’s line.');
+  await expect(system(page)).toContainText('erased');
   expect(await isMoving(system(page))).toBe(false);
-  await button(page, 'Heal the service').press('Enter');
-  await expect(page.locator('#reply')).toContainText(/closed it\. It refused \d+ more calls/);
-  const before = await system(page).innerHTML();
-  await button(page, 'Step').click();
-  expect(await system(page).innerHTML()).not.toBe(before);
+  await button(page, 'Run it again').press('Enter');
+  await expect(page.locator('#reply')).toContainText('Ana and Bo take turns.');
+  await expect(system(page)).not.toContainText('erased');
   expect(trouble).toEqual([]);
 });
 
-test('on a small phone, every reader’s way in is on the first screen', { tag: '@engines' }, async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 660 });
-  await page.goto('');
-  for (const name of ['Start here', 'Look up a problem', 'For docs', 'For teams', 'For incidents'])
-    await expect(page.getByRole('link', { name }).first(), name).toBeInViewport({ ratio: 1 });
-  await expect(button(page, 'Break the service')).toBeInViewport({ ratio: 1 });
-  await page.getByRole('link', { name: 'Look up a problem' }).click();
+test('the first screen has the symptoms, the start button and the figure', { tag: '@engines' }, async ({ page }) => {
+  const symptoms = ['Our lock let two workers in', 'Retries made the outage worse'];
+  for (const [width, height] of [
+    [1280, 800],
+    [390, 844],
+    [360, 660],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await page.goto('');
+    for (const name of [...symptoms, 'Start the essentials', 'For docs', 'For teams', 'For incidents'])
+      await expect(page.getByRole('link', { name }).first(), name).toBeInViewport({ ratio: 1 });
+    await expect(button(page, 'Freeze the holder')).toBeInViewport({ ratio: 1 });
+    await expect(field(page)).not.toBeInViewport();
+  }
+  await page.getByRole('link', { name: 'Another problem?' }).click();
   await expect(field(page)).toBeInViewport();
 });
 
@@ -74,6 +83,7 @@ test(
     const cards = page.locator('.chapter ol').getByRole('link');
     await expect(cards).toContainText(pathSteps.map(({ number, story }) => `${number} ${story.title}`));
     const last = cards.last();
+    await cards.first().scrollIntoViewIfNeeded();
     await expect(cards.first().locator('svg')).toBeAttached();
     await expect(last.locator('svg')).toHaveCount(0);
     await last.scrollIntoViewIfNeeded();
@@ -90,7 +100,7 @@ test('“Continue” returns to the beat that the reader left, and goes on after
   await link.click();
   await expect(page).toHaveURL(/two-holders\.html#5$/);
   await page.goto('how-locks-work.html#end');
-  await expect(page.getByRole('link', { name: 'Go on' })).toHaveAttribute('href', './build-a-lock.html');
+  await expect(page.getByRole('link', { name: 'Next: Build a lock' })).toHaveAttribute('href', './build-a-lock.html');
   await page.goto('');
   await expect(link).toHaveAttribute('href', './build-a-lock.html');
   await expect(page.getByText(`1 of ${pathSteps.length} finished`)).toBeVisible();
@@ -103,12 +113,12 @@ test('a few words find lessons, by keyboard', async ({ page }) => {
   await expect(field(page)).toBeFocused();
   await page.keyboard.type('xqzzyk');
   await expect(page.getByRole('status')).toContainText('No results');
-  await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'The nightly job ran twice' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(field(page)).toHaveValue('');
   await page.keyboard.type('cron ran twice');
   await expect(found(page)).toContainText([titleOf('runs-twice'), 'Who held the lock?']);
-  await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeHidden();
+  await expect(page.getByRole('link', { name: 'Nobody gets the lock anymore' })).toBeHidden();
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/runs-twice\.html/);

@@ -1,21 +1,13 @@
 import { expect, test } from 'playwright/test';
-import { chapters, essentials, pathSteps, rulesPageOf, stepOf, stepsIn } from '../../lessons/extras/path.ts';
+import { chapters, pathSteps, rulesPageOf, stepOf, stepsIn } from '../../lessons/extras/path.ts';
+import { route } from '../../lessons/extras/route.ts';
 import { violations } from './violations.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('a reader follows just the essentials, and each lesson shows its place', async ({ page }) => {
+test('the path marks the essentials, and a lesson shows its place on the path', async ({ page }) => {
   await page.goto('');
-  await expect(page.locator('.card', { hasText: 'Essential' })).toHaveCount(essentials.length);
-  await page.getByRole('link', { name: 'Follow the essentials' }).click();
-  await page.locator('a[href^="./two-holders.html?"]').click();
-  const number = essentials.indexOf('two-holders') + 1;
-  await expect(page.getByRole('banner')).toContainText(`${number} / ${essentials.length}`);
-  await page.goto(`${page.url()}#99`);
-  await expect(page.getByRole('link', { name: 'Next in The essentials' })).toHaveAttribute(
-    'href',
-    new RegExp(`^./${essentials[number]}.html`),
-  );
+  await expect(page.locator('.card', { hasText: 'Essential' })).toHaveCount(route.stops.length);
   await page.goto('two-holders.html');
   await expect(page.getByRole('banner')).toContainText(`${stepOf('two-holders').number} / ${pathSteps.length}`);
 });
@@ -24,7 +16,7 @@ test('a part ends with a checklist to copy, and a design to break', async ({ pag
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.setViewportSize({ width: 360, height: 660 });
   await page.goto('idempotency.html#99');
-  await page.getByRole('link', { name: 'Go on' }).click();
+  await page.getByRole('link', { name: 'Next: Retries: the rules' }).click();
   await page.getByRole('checkbox', { name: 'Every try has its own timeout' }).check();
   await page.getByRole('button', { name: 'Copy as Markdown' }).click();
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();

@@ -12,7 +12,7 @@ test('an ending shows both proof frames, and plays either at full size', async (
   await expect(page.getByText('Just now')).toBeVisible();
   await button(page, 'Before and after').click();
   await expect(page.locator('[data-player=ended]')).toHaveCount(2);
-  await expect(page.getByRole('link', { name: 'Next lesson' })).toHaveAttribute('href', './which-lock.html');
+  await expect(page.getByRole('link', { name: 'Next: Which lock?' })).toHaveAttribute('href', './which-lock.html');
 });
 
 test('an ending opens with the fixed code, and one handle changes both runs', async ({ page }) => {

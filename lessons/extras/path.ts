@@ -89,20 +89,6 @@ export const chapters: readonly Chapter[] = [
   },
 ];
 
-/** The short route, of about an hour. */
-export const essentials: readonly string[] = [
-  'how-sessions-work',
-  'registration',
-  'how-locks-work',
-  'dead-holder',
-  'two-holders',
-  'how-retries-work',
-  'retry-storm',
-  'did-it-happen',
-  'how-breakers-work',
-  'circuit-breaker',
-];
-
 export interface PathStep {
   /** From 1. */
   number: number;

@@ -1,4 +1,4 @@
-/** What each step of the path asks of code under review. A chapter's last page lists those of its steps. */
+/** What each step of the path asks of code under review. The last page of a chapter, or of the route, lists those of its steps. */
 export interface ReviewRule {
   /** True of code that passes. Markdown. */
   check: string;
@@ -30,7 +30,7 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
   },
   'how-locks-work': {
     check: 'The store refuses a conflicting write, even under a lock.',
-    why: 'A holder can lose its lock without knowing it.',
+    why: 'A holder can lose its lock without knowing it. A write that is based on a read needs a version check.',
   },
   'build-a-lock': {
     check: 'The lock is freed when its holder dies.',

@@ -2,39 +2,29 @@
 import { stageLooks } from '../../core/pictures/frame/stage/looks.ts';
 import { withUnbrokenTimes } from '../../core/text/count.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
-import {
-  type Chapter,
-  chapters,
-  essentials,
-  type PathStep,
-  pathSteps,
-  rulesPageOf,
-  stepOf,
-  stepsIn,
-} from '../../lessons/extras/path.ts';
+import { type Chapter, chapters, type PathStep, pathSteps, rulesPageOf, stepsIn } from '../../lessons/extras/path.ts';
+import { route } from '../../lessons/extras/route.ts';
 import { stillOf } from '../../lessons/kit/source/open/still.ts';
 import { type Markup, markup, type PageParts, responsiveSvg, trusted } from '../html.ts';
-import { formatCourse } from '../pages/course/course.ts';
-import { describeLength } from '../pages/course/entries.ts';
-import { heroStartMs, openHero, replyTo } from '../pages/home/hero-play.ts';
+import { routeCourse, stepLink } from '../pages/course/course.ts';
+import { HeroRun } from '../pages/home/hero-play.ts';
 import { type PageCard, storyCard } from './cards.ts';
 import { rulesSummary } from './rules-pages.ts';
 import { shapesSvg } from '../stage/shapes-svg.ts';
 
 /** In a window of 1280 × 800, and on a phone. */
-const heroRooms = { wide: { width: 720, height: 330 }, small: { width: 328, height: 210 } };
+const heroRooms = { wide: { width: 720, height: 400 }, small: { width: 328, height: 220 } };
 
 /** @param root the repository. @param pages shown after the path. */
 export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
-  const [{ story: first }] = pathSteps as [PathStep];
   return {
     ...heroParts(),
-    ...essentialsParts(root),
     looks: markup`<style>${trusted(stageLooks)}</style>`,
-    firstPage: `./${first.id}.html`,
-    firstTitle: first.title,
+    routeStart: stepLink(routeCourse.steps[0]!, routeCourse),
+    routePage: `./course.html#${route.id}`,
+    routeLength: route.length,
     stepCount: pathSteps.length,
-    route: chapters.map(routeHtml),
+    chapterLinks: chapters.map(({ id, name }) => markup`<a class="quiet link" href="#${id}">${name}</a>`),
     chapters: chapters.map((chapter) => chapterHtml(root, chapter)),
     fallacies: fallacies.map(
       ({ id, believed, fault }) =>
@@ -46,33 +36,10 @@ export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
 
 /** The running system before any script has loaded. */
 function heroParts(): PageParts {
-  const play = openHero();
-  play.seek(heroStartMs);
+  const { play, reply } = new HeroRun();
   const { description } = stillOf(play, heroRooms.wide);
   const hero = responsiveSvg(heroRooms, description, (room) => shapesSvg(stillOf(play, room).shapes));
-  return { hero, reply: trusted(replyTo(play)) };
-}
-
-/** The short route is a course, so that each of its lessons leads to the next. */
-function essentialsParts(root: string): PageParts {
-  const steps = essentials.map((to) => ({ to }));
-  const cards = essentials.map((id) => storyCard(root, stepOf(id)));
-  return {
-    essentialsPage: `./course.html#${formatCourse({ name: 'The essentials', steps })}`,
-    essentialsLength: describeLength(steps, cards),
-  };
-}
-
-/** The attributes by which the page marks a step, in the overview and on its card. */
-const stepAttributes = (id: string): Markup => markup`data-step="${id}"${essentials.includes(id) && ' data-essential'}`;
-
-/** A chapter in the overview: its name, and a stop for each step. */
-function routeHtml(chapter: Chapter): Markup {
-  const steps = stepsIn(chapter);
-  const stops = steps.map(({ number, story }) => markup`<i ${stepAttributes(story.id)}>${number}</i>`);
-  return markup`<li style="--steps:${steps.length}">
-    <a href="#${chapter.id}">${chapter.name}<span class="stops" aria-hidden="true">${stops}</span></a>
-  </li>`;
+  return { hero, reply: trusted(reply) };
 }
 
 function chapterHtml(root: string, chapter: Chapter): Markup {
@@ -89,9 +56,9 @@ function chapterHtml(root: string, chapter: Chapter): Markup {
 /** The page's script fills in the thumbnail and the reader's progress. */
 function stepHtml(root: string, step: PathStep): Markup {
   const { id, title, question, minutes, beats } = storyCard(root, step);
-  const mark = essentials.includes(id) && markup`<b class="star">Essential</b> · `;
+  const mark = route.stops.some((stop) => stop.id === id) && markup`<b class="star">Essential</b> · `;
   const kind = step.story === step.chapter.primer && markup`<b>Primer</b> · `;
-  return markup`<li><a class="card" href="./${id}.html" ${stepAttributes(id)}>
+  return markup`<li><a class="card" href="./${id}.html" data-step="${id}">
     ${posterHtml(id)}
     <i>${step.number}</i> <h4>${title}</h4> <p>${withUnbrokenTimes(question)}</p> <small>${mark}${kind}${minutes} min</small>
     <span class="seen" data-lesson="${id}" data-beats="${beats.join(' ')}"></span>

@@ -1,9 +1,10 @@
-/** The page that closes each chapter: its rules as a checklist, a design to break, and the way on. */
+/** The page that closes each chapter, and the route: its rules as a checklist, a design to break, and the way on. */
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { game } from '../../lessons/extras/gateway/rules.ts';
 import { type Chapter, chapters, type PathStep, rulesPageOf, stepOf, stepsIn } from '../../lessons/extras/path.ts';
 import { type ReviewRule, reviewRules } from '../../lessons/extras/review-rules.ts';
+import { route } from '../../lessons/extras/route.ts';
 import { type Markup, markup, type PageParts, trusted } from '../html.ts';
 import { headTags } from './previews/link-previews.ts';
 import type { SearchEntry } from './search-entry.ts';
@@ -11,42 +12,75 @@ import { type Targets, targetsFor } from './target.ts';
 
 type StepRule = ReviewRule & Pick<PathStep, 'story'>;
 
+interface RulesPage {
+  id: string;
+  title: string;
+  /** Where the reader has come to. */
+  place: string;
+  steps: readonly PathStep[];
+  design: Chapter['design'];
+  onward: Markup;
+}
+
 export const rulesSummary = 'A checklist for code review, and a design to break.';
 
 /** @param root the repository. */
 export function rulesTargets(root: string): Targets {
-  return targetsFor(chapters, (chapter) => ({
-    [`${rulesPageOf(chapter).id}.html`]: { kind: 'page', make: () => rulesPage(root, chapter) },
+  return targetsFor(rulesPages(), (page) => ({
+    [`${page.id}.html`]: { kind: 'page', make: () => rulesParts(root, page) },
   }));
 }
 
 /** The rules' own words are left out, so that a symptom finds its lesson first. */
-export function rulesEntry(chapter: Chapter): SearchEntry {
-  const { id, title } = rulesPageOf(chapter);
+export function rulesEntries(): SearchEntry[] {
   const keywords = 'checklist, code review, recap, cheat sheet';
-  return { kind: 'page', title, place: 'Checklist', href: `./${id}.html`, keywords, text: '' };
+  return rulesPages().map(({ id, title }) => {
+    return { kind: 'page', title, place: 'Checklist', href: `./${id}.html`, keywords, text: '' };
+  });
 }
 
-function rulesPage(root: string, chapter: Chapter): PageParts {
-  const { id, title: heading } = rulesPageOf(chapter);
-  const { example, lesson, task } = chapter.design;
-  const number = chapters.indexOf(chapter) + 1;
+const rulesPages = (): RulesPage[] => [...chapters.map(chapterPage), routePage()];
+
+function chapterPage(chapter: Chapter, at: number): RulesPage {
+  const next = chapters[at + 1];
+  return {
+    ...rulesPageOf(chapter),
+    place: `The end of part ${at + 1} of ${chapters.length}`,
+    steps: stepsIn(chapter),
+    design: chapter.design,
+    onward: next ? nextHtml(next) : endHtml(),
+  };
+}
+
+function routePage(): RulesPage {
+  return {
+    ...route.closing,
+    place: 'The end of the essentials',
+    steps: route.stops.map(({ id }) => stepOf(id)),
+    // Its bug lies between two stops: one teaches the version check, and the other the token.
+    design: stepOf('two-holders').chapter.design,
+    onward: routeEndHtml(),
+  };
+}
+
+function rulesParts(root: string, { id, title: heading, place, steps, design, onward }: RulesPage): PageParts {
+  const { example, lesson, task } = design;
   return {
     head: headTags({ name: id, title: `${heading} · Zootrope`, heading, description: rulesSummary, picture: lesson }),
     heading,
-    place: `The end of part ${number} of ${chapters.length}`,
-    rules: rulesOf(chapter).map(ruleHtml),
+    place,
+    rules: rulesOf(steps).map(ruleHtml),
     task,
     example,
     code: readFileSync(`${root}/docs/examples/designs/${example}.js`, 'utf8'),
     hint: storyLink(stepOf(lesson).story),
-    onward: chapters[number] ? nextHtml(chapters[number]) : endHtml(),
+    onward,
   };
 }
 
 /** A lesson that is still being written may have none. */
-function rulesOf(chapter: Chapter): StepRule[] {
-  return stepsIn(chapter).flatMap(({ story }) => {
+function rulesOf(steps: readonly PathStep[]): StepRule[] {
+  return steps.flatMap(({ story }) => {
     const rule = reviewRules[story.id];
     return rule ? [{ ...rule, story }] : [];
   });
@@ -68,6 +102,15 @@ function nextHtml(chapter: Chapter): Markup {
   const [{ story }] = stepsIn(chapter) as [PathStep];
   return markup`<h2>Next: ${chapter.name}</h2><p>${chapter.summary}</p>
     <p class="actions wrap"><a class="strong" href="./${story.id}.html">Go on</a></p>`;
+}
+
+function routeEndHtml(): Markup {
+  return markup`<h2>That’s the hour</h2>
+    <p>Take the checklist to your next review. The other lessons are there when you need them.</p>
+    <p class="actions wrap">
+      <a class="quiet link" href="./course.html#${route.id}">The route, to send to your team</a>
+      <a class="quiet link" href="./#path">All lessons</a>
+    </p>`;
 }
 
 function endHtml(): Markup {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { examples } from '../../lessons/extras/glossary-runs.ts';
-import { chapters, type PathStep, pathSteps } from '../../lessons/extras/path.ts';
+import { type PathStep, pathSteps } from '../../lessons/extras/path.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
 import { lessons } from '../../lessons/index.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
@@ -8,7 +8,7 @@ import { glossary, type GlossaryTerm, type TermId } from '../../lessons/kit/stor
 import { guideEntries } from './manual/manual-search.ts';
 import { pages } from './pages.ts';
 import { outlineStep } from './reading/outline.ts';
-import { rulesEntry } from './rules-pages.ts';
+import { rulesEntries } from './rules-pages.ts';
 import type { SearchEntry } from './search-entry.ts';
 import { dataModule, type Targets } from './target.ts';
 import { lessonText, primerText } from './text-files.ts';
@@ -34,15 +34,7 @@ function entriesOf(root: string): SearchEntry[] {
     const href = `./explore.html#/${id}`;
     return { kind: 'set', title, place: 'Playground', href, keywords, subjects: synonymsFor(id), text };
   });
-  return [
-    ...stories,
-    ...others,
-    traceEntry,
-    ...chapters.map(rulesEntry),
-    ...guideEntries(root),
-    ...terms,
-    ...playground,
-  ];
+  return [...stories, ...others, traceEntry, ...rulesEntries(), ...guideEntries(root), ...terms, ...playground];
 }
 
 const traceEntry: SearchEntry = {

@@ -28,15 +28,34 @@ export function writeStored(key: string, value: string): void {
 /** For each beat, in the order of the story: its number, then those of the beats that it has replaced. */
 export type BeatNumbers<Id = number> = readonly (readonly Id[])[];
 
-/** How many beats of a lesson the reader has reached. Only the furthest beat's number is stored. */
-export function seenOf(lesson: string, beats: BeatNumbers<number | string>): number {
-  const furthest = readStored(`seen:${lesson}/story`);
+/** How many beats of a story the reader has reached or passed. Only the furthest beat's number is stored. */
+export function reachedIn(story: string, beats: BeatNumbers<number | string>): number {
+  const furthest = readStored(`seen:${story}/story`);
   return beats.findIndex((own) => own.some((id) => String(id) === furthest)) + 1;
 }
 
-/** Records that the reader has reached the beat at this index. */
-export function markSeen(lesson: string, beats: BeatNumbers<number | string>, at: number): void {
-  if (at + 1 > seenOf(lesson, beats)) writeStored(`seen:${lesson}/story`, String(beats[at]?.[0]));
+/** @returns for each beat, whether the reader has seen it: they have come that far, and the route didn't lead them past it. */
+export function seenIn(story: string, beats: BeatNumbers<number | string>): boolean[] {
+  const reached = reachedIn(story, beats);
+  const skipped = readStored(`skipped:${story}`)?.split(' ') ?? [];
+  return beats.map((own, at) => at < reached && !own.some((id) => skipped.includes(String(id))));
+}
+
+/**
+ * Records that the reader has opened a beat.
+ *
+ * @param at its index, which is past the last one for a primer's ending.
+ * @param skips the beats that the reader is led past.
+ */
+export function markSeen(story: string, beats: BeatNumbers<string>, at: number, skips: readonly string[]): void {
+  const reached = reachedIn(story, beats);
+  const seen = seenIn(story, beats);
+  const isSkipped = ([id]: readonly string[], index: number): boolean =>
+    index !== at && (index < reached ? !seen[index] : index < at && skips.includes(id!));
+  const skipped = beats.filter(isSkipped).map(([id]) => id);
+  const key = `skipped:${story}`;
+  if (skipped.length > 0 || readStored(key)) writeStored(key, skipped.join(' '));
+  if (at >= reached) writeStored(`seen:${story}/story`, beats[Math.min(at, beats.length - 1)]![0]!);
 }
 
 export interface StoryPlace {
@@ -46,12 +65,14 @@ export interface StoryPlace {
   beat: string | undefined;
 }
 
+type LastPlace = StoryPlace & { isOnRoute: boolean };
+
 /** Records where the reader is, for the home page's “Continue”. */
-export function writeLastPlace(story: string, beat: string): void {
-  writeStored('last-place', `${story}#${beat}`);
+export function writeLastPlace({ story, beat = '', isOnRoute }: LastPlace): void {
+  writeStored('last-place', `${story}#${beat}${isOnRoute ? '#route' : ''}`);
 }
 
-export function readLastPlace(): StoryPlace | undefined {
-  const [story, beat] = readStored('last-place')?.split('#') ?? [];
-  return story ? { story, beat } : undefined;
+export function readLastPlace(): LastPlace | undefined {
+  const [story, beat, way] = readStored('last-place')?.split('#') ?? [];
+  return story ? { story, beat, isOnRoute: way === 'route' } : undefined;
 }

@@ -28,8 +28,8 @@ export interface Story<AnyBeat = Beat> {
   primer?: { id: string; title: string } | undefined;
   /** Its place on the site's path, counted from 1; the build adds it. */
   place?: { number: number; count: number };
-  /** It is the last of its chapter; the build adds it. */
-  closesPart?: boolean;
+  /** The title of every story by its id, since a course may lead on to any; the build adds them. */
+  titles?: Record<string, string>;
   /** What follows on the site's path: a lesson, or the chapter's rules. */
   next: { id: string; title: string; question: string };
 }

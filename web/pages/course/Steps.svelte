@@ -1,9 +1,10 @@
 <!-- A course's steps and the reader's progress. Printed, it is a handout with every URL. -->
 <script lang="ts">
-  import { writeStored, readStored, seenOf } from '../../storage/storage.ts';
+  import { route } from '../../../lessons/extras/route.ts';
+  import { writeStored, readStored, seenIn } from '../../storage/storage.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import Thumbnail from '../../site/Thumbnail.svelte';
-  import { formatCourse, stepLink, type Course } from './course.ts';
+  import { formatCourse, skipsIn, stepLink, type Course } from './course.ts';
   import { cardForStep, hostOf, describeLength, titleOf } from './entries.ts';
   import Handouts from './Handouts.svelte';
   import { readyCourseIn } from './ready.ts';
@@ -20,22 +21,28 @@
   function withProgress() {
     return course.steps.map((step) => {
       const card = cardForStep(step.to, cards);
-      const beats = card?.beats.length ?? 0;
-      const seen = card && beats > 0 ? seenOf(card.id, card.beats) : 0;
+      const seen = card ? playedBeatsSeen(card) : [];
       // A page or a link has no beats: it counts as done once it has been opened from here.
-      const isDone = beats > 0 ? seen >= beats : readStored(`opened:${step.to}`) !== null;
-      return { step, card, beats, seen, isDone, href: stepLink(step, course) };
+      const isDone = seen.length > 0 ? !seen.includes(false) : readStored(`opened:${step.to}`) !== null;
+      return { step, card, seen, isDone, href: stepLink(step, course) };
     });
   }
 
+  /** @returns for each beat that this course plays, whether the reader has seen it. */
+  function playedBeatsSeen({ id, beats }: CourseCard): boolean[] {
+    const skips = skipsIn(course, id);
+    return seenIn(id, beats).filter((_, at) => !skips.includes(String(beats[at]![0])));
+  }
+
   const ready = $derived(readyCourseIn(course));
-  const next = $derived(steps.find(({ isDone }) => !isDone) ?? steps[0]);
-  const hasStarted = $derived(steps.some(({ seen, isDone }) => seen > 0 || isDone));
+  const next = $derived(steps.find(({ isDone }) => !isDone));
+  const hasStarted = $derived(steps.some(({ seen, isDone }) => seen.includes(true) || isDone));
+  const closingLink = `./${route.closing.id}.html`;
 
   const inFull = (link: string) => new URL(link, location.href).href;
 
-  function open({ step, beats }: (typeof steps)[number]): void {
-    if (beats === 0) writeStored(`opened:${step.to}`, '1');
+  function open({ step, seen }: (typeof steps)[number]): void {
+    if (seen.length === 0) writeStored(`opened:${step.to}`, '1');
   }
 </script>
 
@@ -44,20 +51,32 @@
 <section class="path">
   <div>
     <h1>{course.name === '' ? 'Your course' : course.name}</h1>
-    <p>{describeLength(course.steps, cards)}</p>
-    {#if next}
-      {@const host = hostOf(next.step.to)}
-      <a class="strong no-print" href={next.href} rel="noreferrer" onclick={() => open(next)}>
-        {hasStarted ? 'Go on' : 'Begin'}
-      </a>
-      {#if host}<p class="no-print">Opens {host}</p>{/if}
-    {/if}
+    <p>
+      {#if course.isRoute}
+        {route.length} It ends with <a class="link" href={closingLink}>the rules to keep</a>.
+      {:else}
+        {describeLength(course.steps, cards)}
+      {/if}
+    </p>
+    <div class="next no-print">
+      {#if next}
+        {@const host = hostOf(next.step.to)}
+        <a class="strong" href={next.href} rel="noreferrer" onclick={() => open(next)}>
+          <b>{hasStarted ? 'Go on' : 'Begin'}</b>
+          {titleOf(next.step, cards)}
+        </a>
+        {#if host}<p>Opens {host}</p>{/if}
+      {:else if steps.length > 0}
+        <p class="finished">You’ve finished this course.</p>
+        {#if course.isRoute}<a class="strong" href={closingLink}><b>{route.closing.title}</b></a>{/if}
+      {/if}
+    </div>
     <button type="button" class="quiet no-print" onclick={onchange}>Change this course</button>
     {#if ready}<Handouts {ready} />{/if}
   </div>
   <ol>
     {#each steps as entry, at (at)}
-      {@const { step, href, card, seen, beats, isDone } = entry}
+      {@const { step, href, card, seen, isDone } = entry}
       <li>
         <a {href} rel="noreferrer" onclick={() => open(entry)}>
           {#if card === undefined}
@@ -66,9 +85,9 @@
             <Thumbnail name={card.thumbnail} />
           {/if}
           <span class="seen no-print">
-            {#if seen > 0}
-              <i class="unseen">{seen} of {beats} seen.</i>
-              {#each { length: beats }, beat}<i class:was={beat < seen}></i>{/each}
+            {#if seen.includes(true)}
+              <i class="unseen">{seen.filter(Boolean).length} of {seen.length} seen.</i>
+              {#each seen as was, beat (beat)}<i class:was></i>{/each}
             {:else if isDone}
               <i class="unseen">Opened.</i><i class="was"></i>
             {/if}
@@ -93,8 +112,26 @@
   .path h1 {
     font-size: 36px;
   }
+  .next {
+    padding: 24px 0 8px;
+  }
   .strong {
-    margin-top: 24px;
+    display: grid;
+    justify-content: start;
+    gap: 2px;
+    height: auto;
+    padding: 12px 18px;
+    font: 16px/1.25 var(--sans);
+    white-space: normal;
+  }
+  b {
+    font-size: 18px;
+    font-weight: 600;
+  }
+  .next p.finished {
+    margin: 0 0 12px;
+    color: var(--holds-ink);
+    font-weight: 600;
   }
   .host > span {
     display: grid;
@@ -125,8 +162,8 @@
     .path h1 {
       font-size: 28px;
     }
-    .strong {
-      margin: 12px 16px 8px 0;
+    .next {
+      padding: 8px 0 4px;
     }
     .host > span {
       font-size: 13px;

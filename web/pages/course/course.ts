@@ -1,3 +1,5 @@
+import { route } from '../../../lessons/extras/route.ts';
+
 /**
  * A sequence of lessons, pages and links, stored entirely in its link: `course.html#name=On call&go=session&note=Read
  * this first`. A `title` or a `note` belongs to the `go` before it.
@@ -5,6 +7,8 @@
 export interface Course {
   name: string;
   steps: readonly CourseStep[];
+  /** Only the route skips beats and has a closing page. A reader who changes it gets an ordinary course. */
+  isRoute?: true;
 }
 
 export interface CourseStep {
@@ -18,8 +22,16 @@ export interface CourseStep {
   note?: string;
 }
 
+export const routeCourse: Course = {
+  name: route.name,
+  steps: route.stops.map(({ id }) => ({ to: id })),
+  isRoute: true,
+};
+
 export function parseCourse(hash: string): Course {
-  const query = new URLSearchParams(hash.replace(/^#/, ''));
+  const link = hash.replace(/^#/, '');
+  if (link === route.id) return routeCourse;
+  const query = new URLSearchParams(link);
   const steps: CourseStep[] = [];
   for (const [key, value] of query) {
     const last = steps.at(-1);
@@ -29,7 +41,8 @@ export function parseCourse(hash: string): Course {
   return { name: query.get('name') ?? '', steps: steps.filter(({ to }) => stepKind(to) !== undefined) };
 }
 
-export function formatCourse({ name, steps }: Course): string {
+export function formatCourse({ name, steps, isRoute }: Course): string {
+  if (isRoute) return route.id;
   const query = new URLSearchParams(name === '' ? {} : { name });
   for (const { to, title, note } of steps) {
     query.append('go', to);
@@ -82,6 +95,12 @@ export function stepAfter({ steps }: Course, lesson: string): CourseStep | null 
   if (at === -1) return undefined;
   const next = steps[at + 1];
   return next && stepKind(next.to) === 'lesson' && !next.note ? next : null;
+}
+
+/** @returns the ids of the beats of a story that a course passes over. */
+export function skipsIn(course: Course | undefined, story: string): readonly string[] {
+  const stop = course?.isRoute && route.stops.find(({ id }) => id === story);
+  return stop?.skips ?? [];
 }
 
 /** @returns a lesson's place among a course's lessons, counted from 1, or undefined if it isn't one of them. */

@@ -1,4 +1,5 @@
-import { type Course, parseCourse, stepAfter, stepLink } from './course.ts';
+import { route } from '../../../lessons/extras/route.ts';
+import { type Course, lessonOfStep, parseCourse, stepAfter, stepLink } from './course.ts';
 
 export interface CurrentCourse extends Course {
   /** Its name, or `your course`. */
@@ -11,15 +12,23 @@ export interface CurrentCourse extends Course {
 export function currentCourse(): CurrentCourse | undefined {
   const link = new URLSearchParams(location.search).get('course');
   if (link === null) return undefined;
-  const { name, steps } = parseCourse(link);
-  return { name, steps, label: name === '' ? 'your course' : name, href: `./course.html#${link}` };
+  const course = parseCourse(link);
+  return { ...course, label: course.name === '' ? 'your course' : course.name, href: `./course.html#${link}` };
 }
 
-/** @returns the link with which a reader who came from a course continues it, after this lesson or primer. */
-export function nextInCourse(id: string): { href: string; text: string } | undefined {
+/**
+ * @param titles of the stories, by id.
+ * @returns the link with which a reader who came from a course continues it, after this lesson or primer.
+ */
+export function nextInCourse(
+  id: string,
+  titles: Readonly<Record<string, string>> = {},
+): { href: string; text: string } | undefined {
   const course = currentCourse();
   const step = course && stepAfter(course, id);
   if (!course || step === undefined) return undefined;
-  if (step === null) return { href: course.href, text: `Back to ${course.label}` };
-  return { href: stepLink(step, course), text: `Next in ${course.label}` };
+  if (!step && course.isRoute) return { href: `./${route.closing.id}.html`, text: `Next: ${route.closing.title}` };
+  const title = step && titles[lessonOfStep(step.to)!];
+  if (!step || !title) return { href: course.href, text: `Back to ${course.label}` };
+  return { href: stepLink(step, course), text: `Next: ${title}` };
 }

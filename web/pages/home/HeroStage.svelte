@@ -5,9 +5,10 @@
   import type { HeroRun } from './hero-play.ts';
 
   const { player, reply, toggle }: { player: Player<HeroRun>; reply: HTMLElement; toggle: HTMLElement } = $props();
+  // The run isn't reactive, so it is read again with each frame.
   const { html, isBroken } = $derived.by(() => {
-    const run = player.source!;
-    return { html: run.reply, isBroken: run.play.valueOf('down', player.frame!.atMs) > 0 };
+    const run = player.frame && player.source;
+    return { html: run!.reply, isBroken: run!.isBroken };
   });
 
   $effect(() => {

@@ -1,72 +1,117 @@
-import breakers from '../../../lessons/how-breakers-work/primer.ts';
-import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
+import { nameOf } from '../../../core/text/names.ts';
+import { type Facts, watch } from '../../../lessons/how-locks-work/facts.ts';
+import locks from '../../../lessons/how-locks-work/primer.ts';
 import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
+import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
+import type { BeatControl } from '../../../lessons/kit/source/open/controls.ts';
+import { definePrimer } from '../../../lessons/kit/source/open/primer.ts';
 import { OpenRunSource } from '../../player/open-run.ts';
 import type { RunEvent } from '../../player/run-source.ts';
 import { yieldToInput } from '../../site/yield-to-input.ts';
 
-const { startMs = 0, ...setup } = breakers.beats['recover']!;
-/** By then, the traffic is under way. */
-export const heroStartMs = startMs;
+const workers = ['ana', 'bo'];
+/** The home page's visitors have less patience than a primer's. */
+const speed = 1.5;
+const tickMs = 100;
+/** The run starts again before the report is full. */
+const mostLines = 4;
 
-/** Steady traffic through a circuit breaker, from its very beginning. */
-export function openHero(): BeatPlay {
-  return new BeatPlay({ ...breakers, beats: { recover: setup } }, withoutStory('recover'));
-}
+const freezeOf = (worker: string): string => `freeze-${worker}`;
+const freezes = workers.map((worker): [string, BeatControl] => [
+  freezeOf(worker),
+  { is: 'fault', label: 'Freeze', undo: 'Wake', at: worker, fault: { type: 'pause', process: worker } },
+]);
+const believers = ({ workers }: Facts): Facts['workers'] =>
+  workers.filter(({ state }) => ['reading', 'editing', 'saving'].includes(state));
 
-/** Goes to `heroStartMs` in slices, between which the page can respond. */
-export async function startRun(): Promise<HeroRun> {
-  await yieldToInput();
-  const play = openHero();
-  do await yieldToInput();
-  while (!play.approach(heroStartMs));
-  return new HeroRun(play);
-}
+/** The lock primer's two workers, of which either can be frozen. */
+const primer = definePrimer<Facts>({
+  ...locks,
+  watch,
+  controls: { ...locks.controls, ...Object.fromEntries(freezes) },
+  conditions: {
+    ...locks.conditions,
+    twoHolders: (facts) => believers(facts).length > 1,
+    overtaken: (facts, { nowMs }) =>
+      believers(facts).some(({ state, sinceMs }) => state === 'editing' && sinceMs < (facts.savedMs ?? 0)) &&
+      nowMs > facts.savedMs!,
+  },
+  numbers: { ...locks.numbers, editor: (facts) => facts.workers.find(({ state }) => state === 'editing')?.name ?? '' },
+  beats: { hero: { ...locks.beats['lock']!, cast: locks.cast! } },
+});
 
-/** An open run that never waits or ends. */
+/** Ana and Bo take turns under a lock. Whoever is frozen wakes once the other has saved, and that ends the run. */
 export class HeroRun extends OpenRunSource {
-  get reply(): string {
-    return replyTo(this.play);
+  #frozen: string | undefined;
+
+  constructor() {
+    super(new BeatPlay(primer, withoutStory('hero')));
+    this.restart();
   }
 
-  /** A play that has reached its limit starts again, since the home page may stay open all day. */
-  setBroken(isBroken: boolean): RunEvent {
-    if (this.play.run.limit) this.play.restart();
-    this.play.press({ control: isBroken ? 'down' : 'healthy' });
+  get isBroken(): boolean {
+    return this.#frozen !== undefined;
+  }
+
+  /** What is going on, as HTML. */
+  get reply(): string {
+    if (this.#frozen === undefined) return '<b>Ana and Bo take turns.</b> A lock guards the report that they share.';
+    const frozen = nameOf(this.#frozen);
+    const other = nameOf(workers.find((worker) => worker !== this.#frozen)!);
+    if (this.play.holds('lost'))
+      return `<b>${frozen} woke, and erased ${other}’s line.</b> <a href="./two-holders.html">See why, and how to stop it</a>.`;
+    return this.play.holds('twoHolders')
+      ? `<b>Two holders.</b> ${other} has the lock, and ${frozen} doesn’t know.`
+      : `<b>${frozen} is frozen, as in a long GC pause.</b> No heartbeats refill the session.`;
+  }
+
+  /** Skips to where the holder has a copy of the report, so that the press shows its effect at once. */
+  freezeHolder(): RunEvent {
+    this.#playUntil(() => this.play.number('editor') !== '');
+    this.#frozen = String(this.play.number('editor'));
+    this.play.press({ control: freezeOf(this.#frozen), value: 1 });
     return { type: 'pressed' };
   }
 
-  override advance(screenMs: number): undefined {
-    if (this.play.run.limit) this.setBroken(this.play.valueOf('down') > 0);
-    super.advance(screenMs);
+  /** Begins where Ana has the lock, and Bo waits for it. */
+  override restart(): RunEvent {
+    this.#frozen = undefined;
+    if (this.play.decisions.length > 0) this.play.restart();
+    this.#playUntil(() => this.play.number('editor') !== '');
+    return { type: 'pressed' };
   }
 
+  override open(): RunEvent {
+    return { type: 'started' };
+  }
+
+  override advance(screenMs: number): RunEvent | undefined {
+    // Play, pressed after the end, starts again.
+    if (this.play.holds('lost') || (!this.isBroken && Number(this.play.number('lines')) > mostLines)) this.restart();
+    this.#playFor(screenMs * speed);
+    return this.play.holds('lost') ? { type: 'blocked' } : undefined;
+  }
+
+  /** For a figure that stands still: shows what the freeze leads to. */
   override settle(): RunEvent {
-    skipToResult(this.play);
+    if (this.isBroken) this.#playUntil(() => this.play.holds('lost'));
     return { type: 'moved' };
   }
+
+  #playUntil(isThere: () => boolean): void {
+    while (!isThere() && !this.play.isOver) this.#playFor(tickMs);
+  }
+
+  #playFor(byMs: number): void {
+    const { play } = this;
+    // The primer ignores the press of a worker that is busy.
+    for (const worker of workers) play.press({ control: worker });
+    if (this.#frozen && play.holds('overtaken')) play.press({ control: freezeOf(this.#frozen), value: 0 });
+    play.seek(play.nowMs + Math.round(byMs));
+  }
 }
 
-/** For a figure that stands still: goes on until the breaker has reacted to the service's health. */
-function skipToResult(play: BeatPlay): void {
-  const result = play.valueOf('down') ? 'open' : 'closed';
-  if (play.holds(result)) return;
-  while (!play.holds(result) && !play.isOver) play.step();
-  // Lets the calls that were under way clear the switch.
-  play.step();
-}
-
-/** @returns what is going on, as HTML. */
-export function replyTo(play: BeatPlay): string {
-  if (play.nowMs < play.headMs) return '<b>You’ve gone back in time.</b> Play on, or change what happens next.';
-  const isClosed = play.holds('closed');
-  if (play.valueOf('down'))
-    return isClosed
-      ? '<b>The service is down.</b> Watch the breaker count the failures.'
-      : '<b>The breaker tripped.</b> Calls fail at once, and the service gets a rest.';
-  if (!isClosed) return '<b>Healed, but the breaker can’t know yet.</b> Watch for its next trial call.';
-  const refused = Number(play.number('refused'));
-  return refused > 0
-    ? `<b>One good trial closed it.</b> It refused ${refused} more ${refused === 1 ? 'call' : 'calls'} before it found out.`
-    : '<b>So far, so good.</b> Your app calls a service through a <a href="./how-breakers-work.html">circuit breaker</a>.';
+export async function startRun(): Promise<HeroRun> {
+  await yieldToInput();
+  return new HeroRun();
 }

@@ -1,10 +1,9 @@
 /** The running system at the top of the home page. It takes over from the picture that the build has drawn. */
 import { flushSync, mount } from 'svelte';
-import { handlePlayerKey } from '../../player/keys.ts';
 import { Player } from '../../player/player.svelte.ts';
-import Transport from '../../player/Transport.svelte';
 import { yieldToInput } from '../../site/yield-to-input.ts';
 import type { HeroRun } from './hero-play.ts';
+import HeroPause from './HeroPause.svelte';
 import HeroStage from './HeroStage.svelte';
 
 /** The page's button toggles `data-on` by itself, so a press counts even if it comes before this script. */
@@ -22,17 +21,16 @@ export async function startHero(hero: HTMLElement): Promise<void> {
   if (!hero.isConnected) return;
 
   function press(): void {
-    player.act((run) => run.setBroken(toggle.hasAttribute('data-on')));
+    player.act((run) => (toggle.hasAttribute('data-on') ? run.freezeHolder() : run.restart()));
     if (!player.isPlaying) player.act((run) => run.settle());
   }
 
-  press();
+  if (toggle.hasAttribute('data-on')) press();
   toggle.addEventListener('click', press);
   part('system').replaceChildren();
   part('system').removeAttribute('aria-busy');
   mount(HeroStage, { target: part('system'), props: { player, toggle, reply: part('reply') } });
-  mount(Transport, { target: part('clock'), props: { player, isBare: true } });
-  part('clock').addEventListener('keydown', (event) => handlePlayerKey(event, player));
+  mount(HeroPause, { target: part('clock'), props: { player } });
   // No frame may pass between the two pictures.
   flushSync();
 }

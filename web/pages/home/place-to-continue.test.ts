@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { placeToContinue } from './place-to-continue.ts';
 
 const beats = [['0'], ['5', '1'], ['2'], ['9']];
-const path = (...seen: number[]) => seen.map((count, at) => ({ id: 'abc'[at]!, beats, seen: count }));
+const path = (...counts: number[]) => counts.map((reached, at) => ({ id: 'abc'[at]!, beats, reached }));
 
 test.each([
   ['the beat that the reader left, even if they have been further', path(3, 2, 0), 'a#5', 'a#5'],

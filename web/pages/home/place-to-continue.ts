@@ -1,27 +1,37 @@
+import { route } from '../../../lessons/extras/route.ts';
 import type { BeatNumbers, StoryPlace } from '../../storage/storage.ts';
 
 export interface StepProgress {
   id: string;
   beats: BeatNumbers<string>;
-  /** How many of them the reader has reached. */
-  seen: number;
+  /** How many of them the reader has reached or passed. */
+  reached: number;
 }
 
-export const isFinished = ({ beats, seen }: StepProgress): boolean => seen === beats.length;
+export const isFinished = ({ beats, reached }: StepProgress): boolean => reached === beats.length;
+
+/** @returns the route's stops, each with only the beats that it plays. */
+export function onRoute(steps: readonly StepProgress[]): StepProgress[] {
+  return route.stops.map(({ id, skips }) => {
+    const { beats, reached } = steps.find((step) => step.id === id)!;
+    const isPlayed = ([beat]: readonly string[]): boolean => !skips.includes(beat!);
+    return { id, beats: beats.filter(isPlayed), reached: beats.slice(0, reached).filter(isPlayed).length };
+  });
+}
 
 /**
- * @param steps the whole path.
+ * @param steps the whole path, or the route.
  * @param last where the reader was last. Progress from earlier releases has none, so the furthest started step stands in.
  * @returns that place, unless its story is finished: then the next story that isn't. Undefined if all are.
  */
 export function placeToContinue(steps: readonly StepProgress[], last: StoryPlace | undefined): StoryPlace | undefined {
   const lastAt = steps.findIndex(({ id }) => id === last?.story);
-  const furthestAt = steps.findLastIndex(({ seen }) => seen > 0);
+  const furthestAt = steps.findLastIndex(({ reached }) => reached > 0);
   const from = lastAt >= 0 ? lastAt : Math.max(0, furthestAt);
   const step = [...steps.slice(from), ...steps.slice(0, from)].find((step) => !isFinished(step));
   if (!step) return undefined;
   const lastBeat = step.id === last?.story ? step.beats.find((ids) => ids.some((id) => id === last.beat)) : undefined;
-  const beat = lastBeat ?? step.beats[step.seen - 1];
+  const beat = lastBeat ?? step.beats[step.reached - 1];
   // A link to a beat shows it at rest, and a story that starts from its beginning should play.
   return { story: step.id, beat: beat === step.beats[0] ? undefined : beat?.[0] };
 }

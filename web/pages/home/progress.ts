@@ -1,36 +1,49 @@
 /** Marks the reader's progress on the path, and points “Continue” at where they stopped. */
-import { readLastPlace, seenOf } from '../../storage/storage.ts';
-import { isFinished, placeToContinue, type StepProgress } from './place-to-continue.ts';
+import { route } from '../../../lessons/extras/route.ts';
+import { reachedIn, readLastPlace, seenIn, type StoryPlace } from '../../storage/storage.ts';
+import { isFinished, onRoute, placeToContinue, type StepProgress } from './place-to-continue.ts';
 
 export function showProgress(): void {
   const steps = [...document.querySelectorAll<HTMLElement>('[data-lesson]')].map(showBeatsSeen);
-  if (steps.every(({ seen }) => seen === 0)) return;
-  const place = placeToContinue(steps, readLastPlace());
-  for (const step of steps)
-    for (const mark of document.querySelectorAll(`[data-step="${step.id}"]`)) {
-      mark.classList.toggle('started', step.seen > 0);
-      mark.classList.toggle('finished', isFinished(step));
-      mark.classList.toggle('current', step.id === place?.story);
-    }
+  if (steps.every(({ reached }) => reached === 0)) return;
+  const last = readLastPlace();
+  const place = placeToContinue(last?.isOnRoute ? onRoute(steps) : steps, last);
+  for (const step of steps) {
+    const { classList } = cardOf(step.id);
+    classList.toggle('started', step.reached > 0);
+    classList.toggle('finished', isFinished(step));
+    classList.toggle('current', step.id === place?.story);
+  }
   document.getElementById('finished')!.textContent = `${steps.filter(isFinished).length} of ${steps.length} finished`;
-  if (!place) return;
+  if (place) offerToContinue(linkTo(place, last?.isOnRoute), cardOf(place.story).querySelector('h4')!.textContent);
+  else if (last?.isOnRoute) offerToContinue(`./${route.closing.id}.html`, route.closing.title);
+}
+
+const cardOf = (story: string): Element => document.querySelector(`[data-step="${story}"]`)!;
+
+function linkTo({ story, beat }: StoryPlace, isOnRoute = false): string {
+  return `./${story}.html${isOnRoute ? `?course=${route.id}` : ''}${beat === undefined ? '' : `#${beat}`}`;
+}
+
+function offerToContinue(href: string, title: string): void {
   const link = document.querySelector<HTMLAnchorElement>('#continue')!;
-  link.href = `./${place.story}.html${place.beat === undefined ? '' : `#${place.beat}`}`;
+  link.href = href;
   link.querySelector('b')!.textContent = 'Continue';
-  link.querySelector('span')!.textContent = document.querySelector(`[data-step="${place.story}"] h4`)!.textContent;
+  link.querySelector('span')!.textContent = title;
 }
 
 /** Draws a segment for each beat of a story that the reader has started. */
 function showBeatsSeen(line: HTMLElement): StepProgress {
   const id = line.dataset['lesson']!;
   const beats = line.dataset['beats']!.split(' ').map((own) => own.split(','));
-  const seen = seenOf(id, beats);
-  if (seen > 0) {
+  const reached = reachedIn(id, beats);
+  if (reached > 0) {
+    const seen = seenIn(id, beats);
     line.role = 'img';
-    line.ariaLabel = `${seen} of ${beats.length} seen.`;
+    line.ariaLabel = `${seen.filter(Boolean).length} of ${beats.length} seen.`;
     line.replaceChildren(
-      ...beats.map((_, at) => Object.assign(document.createElement('b'), { className: at < seen ? 'was' : '' })),
+      ...seen.map((isSeen) => Object.assign(document.createElement('b'), { className: isSeen ? 'was' : '' })),
     );
   }
-  return { id, beats, seen };
+  return { id, beats, reached };
 }

@@ -53,7 +53,7 @@
 
 <style>
   dialog {
-    /* Keeps “Next lesson” free. */
+    /* Keeps the link to the next lesson free. */
     inset: auto auto 64px calc(var(--edge) - 8px);
     width: min(420px, 100vw - 2 * var(--edge) + 16px);
     max-height: calc(100dvh - 72px);

@@ -9,7 +9,8 @@
   import Prose from '../../player/Prose.svelte';
   import { recordingUrl } from '../../run/recorded-takes.ts';
   import type { TakeSource } from '../../run/takes.ts';
-  import { nextInCourse } from '../course/current-course.ts';
+  import { skipsIn } from '../course/course.ts';
+  import { currentCourse, nextInCourse } from '../course/current-course.ts';
   import type { BeatVisit, PageStory } from './beat-players.ts';
   import CodeSheet from './CodeSheet.svelte';
   import { endPlayer, RecordedRun } from './end-players.svelte.ts';
@@ -21,6 +22,7 @@
   import EndRuns from './EndRuns.svelte';
   import LessonLinks from './LessonLinks.svelte';
   import MainButton from './MainButton.svelte';
+  import OptionalBeats from './OptionalBeats.svelte';
   import RecordingNotes from './RecordingNotes.svelte';
   import { preferredLanguage } from './snippet-language.ts';
   import Snippets from './Snippets.svelte';
@@ -40,7 +42,9 @@
   const recorded = beat.runs.filter(({ script }) => recordingUrl(story.id, script));
   const contents = { runs, code: snippets, recording: recorded };
   const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
-  const inCourse = nextInCourse(story.id);
+  const inCourse = nextInCourse(story.id, story.titles);
+  const skips = skipsIn(currentCourse(), story.id);
+  const optional = story.beats.filter(({ id }) => skips.includes(id));
   const isWide = new MediaQuery('min-width: 901px');
   const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 720px)');
 
@@ -126,14 +130,14 @@
     <EndCode frame={codeFrame} folds={beat.folds} onexpand={() => (isCodeOpen = true)} />
   {/if}
   {#if part === 'recording'}<RecordingNotes recording={recordings[runAt]?.loaded} {isUnderWay} />{/if}
-  {#if beat.lessons?.length && part !== 'recording'}<LessonLinks lessons={beat.lessons} />{/if}
+  {#if beat.lessons?.length && !inCourse}<LessonLinks lessons={beat.lessons} />{/if}
   {#if part !== 'recording'}
     <div class="onward">
-      <EndLinks {story} ownText={props.ownText} />
-      {#if !inCourse}<p class="next">
-          <b>Next:</b>
-          {story.next.title}
-        </p>{/if}
+      {#if optional.length > 0}
+        <OptionalBeats beats={optional} />
+      {:else}
+        <EndLinks {story} ownText={props.ownText} />
+      {/if}
     </div>
   {/if}
 </div>
@@ -154,10 +158,7 @@
 <MainButton
   isModest={false}
   onback={props.onback}
-  link={inCourse ?? {
-    href: `./${story.next.id}.html`,
-    text: runs.length > 0 && !story.closesPart ? 'Next lesson' : 'Go on',
-  }}
+  link={inCourse ?? { href: `./${story.next.id}.html`, text: `Next: ${story.next.title}` }}
 />
 
 <style>
@@ -175,10 +176,6 @@
   }
   .onward {
     margin-top: auto;
-  }
-  .next {
-    color: var(--soft);
-    font-size: max(14px, 0.88em);
   }
   @media (min-width: 901px) {
     div.stage.whole {
@@ -214,8 +211,7 @@
       height: 1px;
       overflow: hidden;
     }
-    .words:not(.first) :is(.lead, .onward),
-    .next {
+    .words:not(.first) :is(.lead, .onward) {
       display: none;
     }
   }

@@ -47,9 +47,11 @@
   }
   /* A course's name can be any length. */
   a span {
-    max-width: min(30vw, 240px);
-    overflow-x: clip;
-    text-overflow: ellipsis;
+    max-height: 2lh;
+    overflow: hidden;
+    line-height: 1.15;
+    white-space: normal;
+    overflow-wrap: anywhere;
   }
   .strong:not(.stays)::after {
     content: '';
@@ -83,6 +85,13 @@
     button.strong {
       width: 112px;
     }
+    /* It shares its row with the transport. */
+    :global(.clock) ~ .go a.strong {
+      max-width: max(136px, 30vw);
+    }
+    a.strong {
+      max-width: 70vw;
+    }
     /* Its words come and go, and the buttons beside it must stay put. */
     button ~ .help {
       min-width: 56px;
@@ -99,6 +108,9 @@
     }
     button.strong {
       width: 66px;
+    }
+    a.strong {
+      font-size: 14px;
     }
     button.stays {
       padding-inline: 6px;

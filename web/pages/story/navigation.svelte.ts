@@ -1,6 +1,7 @@
 import { type BeatIds, idsOfBeat } from '../../../lessons/kit/story/beat-ids.ts';
 import type { BeatBookmark } from '../../player/beat-source.ts';
-import { markSeen, writeLastPlace } from '../../storage/storage.ts';
+import { markSeen, reachedIn, writeLastPlace } from '../../storage/storage.ts';
+import { type Course, placeIn, skipsIn } from '../course/course.ts';
 import type { BeatVisit, PageStory } from './beat-players.ts';
 
 /** A history entry's state. It outlives a release, whose story may differ, so it names the beat that it was made from. */
@@ -14,13 +15,19 @@ export class Navigation {
   visit: BeatVisit;
   /** The address names no beat of this story. */
   isLost = $state(false);
+  /** The indexes of the beats that “Go on” leads through, in that order. They include the current one. */
+  order = $state.raw<readonly number[]>([]);
   readonly #story: PageStory;
+  readonly #skips: readonly string[];
+  readonly #isOnRoute: boolean;
   /** By the beat's index: how the reader has left it. */
   readonly #bookmarks: BeatBookmark[] = [];
 
-  /** @param hash the address's fragment. */
-  constructor(story: PageStory, hash: string) {
+  /** @param hash the address's fragment. @param course the one that the reader is following. */
+  constructor(story: PageStory, hash: string, course: Course | undefined) {
     this.#story = story;
+    this.#skips = skipsIn(course, story.id);
+    this.#isOnRoute = course?.isRoute === true && placeIn(course, story.id) !== undefined;
     this.visit = $state.raw(this.#arrive(hash, !['', '#0'].includes(hash)));
   }
 
@@ -29,13 +36,18 @@ export class Navigation {
     return this.#bookmarks[this.#story.beats.findIndex(({ kind }) => kind === 'your-turn')]?.text;
   }
 
+  /** The current beat's place in `order`. */
+  get position(): number {
+    return this.order.indexOf(this.visit.at);
+  }
+
   /** Call when the address has changed. */
   follow(): void {
     this.visit = this.#arrive(location.hash, true);
   }
 
   move(by: 1 | -1): void {
-    const at = this.visit.at + by;
+    const at = this.order[this.position + by] ?? -1;
     const beat = this.#story.beats[at];
     if (!beat) return;
     const left = this.#bookmarks[at]?.hash;
@@ -63,14 +75,25 @@ export class Navigation {
     const at = named ?? 0;
     this.isLost = named === undefined;
     // A primer counts as read at its last run.
-    const counted = beats.filter((beat) => beat.id !== 'end');
-    markSeen(id, counted.map(idsOfBeat), Math.min(at, counted.length - 1));
-    writeLastPlace(id, beats[at]!.id);
+    const counted = beats.filter((beat) => beat.id !== 'end').map(idsOfBeat);
+    this.order = orderOf(beats, this.#skips, at, reachedIn(id, counted) === counted.length);
+    markSeen(id, counted, at, this.#skips);
+    writeLastPlace({ story: id, beat: beats[at]!.id, isOnRoute: this.#isOnRoute });
     const saved = typeof history === 'undefined' ? null : (history.state as SavedVisit | null);
     const memory =
       this.#bookmarks[at]?.memory ?? (saved?.beat === JSON.stringify(beats[at]) ? saved.memory : undefined);
     return { at, query: named === undefined ? undefined : hash.split('?')[1], isAtRest, memory };
   }
+}
+
+/**
+ * A skipped beat is in the order only while it is open. It leads back to the ending, which offered it, unless a link has
+ * brought the reader there before they reached the end.
+ */
+function orderOf(beats: readonly BeatIds[], skips: readonly string[], at: number, hasEnded: boolean): number[] {
+  const played = beats.flatMap(({ id }, index) => (skips.includes(id) ? [] : [index]));
+  if (played.includes(at)) return played;
+  return played.toSpliced(hasEnded ? -1 : played.findIndex((index) => index > at), 0, at);
 }
 
 /**
