@@ -54,7 +54,9 @@ export const didItHappenExercise: Exercise = {
     },
     {
       label: 'Send a key',
-      source: { code: `const key = order.id;\n${code.replace('(order)', '(order, { key })')}` },
+      source: {
+        code: `const key = order.id;\n${code.replace('(order)', '(order, { key })').replace('failed', 'pending')}`,
+      },
       why: 'Every try carries the same idempotency key, even after a restart, so the bank recognizes a repeat.',
       holds: true,
     },

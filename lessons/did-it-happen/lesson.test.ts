@@ -21,6 +21,15 @@ test('answers that leave together are labelled once', () => {
   expect(arrows.filter(({ label }) => label === 'reply comes too late')).toHaveLength(1);
 });
 
+test.each([
+  ['corrected', 'broken', 'says “Payment failed”'],
+  ['pending', 'holds', 'says “Payment pending”'],
+])('when the bank outlasts every try of %s, the goal is “%s”, and the shop %s', (variant, verdict, label) => {
+  const trace = runOf(lesson, variant, lesson.seed, { serviceMs: 10_000 });
+  expect(lesson.story.goal(trace).verdict).toBe(verdict);
+  expect(draw(lesson, trace).lanes[1]!.spans.at(-1)!.label).toBe(label);
+});
+
 test('charges that overlap are drawn apart', () => {
   const tearsAt = (serviceMs: number) =>
     draw(lesson, runOf(lesson, 'as-written', lesson.seed, { serviceMs })).lanes[0]!.spans.flatMap(({ look, isTorn }) =>

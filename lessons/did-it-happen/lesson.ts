@@ -1,6 +1,6 @@
 import { harmAt } from '../../core/analysis/check/harm.ts';
 import { isSuccess } from '../../core/analysis/facts/calls.ts';
-import { chargesOf } from '../../core/analysis/facts/charges.ts';
+import { chargesOf, isPending, pendingAnswer } from '../../core/analysis/facts/charges.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 import { asker, bank, withStatement } from '../../core/simulator/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/analysis/check/charged-once.ts';
@@ -9,13 +9,13 @@ import { all } from '../../core/analysis/check/verdict.ts';
 import type { Arrow } from '../../core/pictures/frame/figure/figure.ts';
 import { counted } from '../../core/text/count.ts';
 import { textOf } from '../../core/trace/fields.ts';
-import type { Trace } from '../../core/trace/record.ts';
+import type { Trace, TraceRecord, Typed } from '../../core/trace/record.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Message } from '../../core/pictures/lanes/messages.ts';
 import { attemptsLane, charges } from '../../core/pictures/lanes/payments.ts';
 import { askFirstMachine } from '../../core/machines/idempotency/ask-first.ts';
 import { corrected, type RetryPolicy } from '../../core/machines/retry/policy.ts';
-import { endpointLayer, retryLayer } from '../../core/machines/stack/layers.ts';
+import { endpointLayer, fallbackLayer, retryLayer } from '../../core/machines/stack/layers.ts';
 import { stack, type Layer } from '../../core/machines/stack/stack.ts';
 import { choice, count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
@@ -36,8 +36,7 @@ type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 const price = 20;
 const [ana, account, statement] = ['ana/asker', 'bank/charges', 'bank/statement'];
 
-/** Ana buys a book, and the shop charges her. @param key an idempotency key, which the bank recognizes on a retry. */
-function buying({ tries, tryMs, serviceMs }: Knobs, pays: Layer, key?: string): Actors {
+function retrying({ tries, tryMs }: Knobs, pays: Layer = endpointLayer('bank/api')): Layer {
   const policy: RetryPolicy = {
     ...corrected,
     totalCalls: tries,
@@ -46,20 +45,29 @@ function buying({ tries, tryMs, serviceMs }: Knobs, pays: Layer, key?: string): 
     backoff: { kind: 'exponential', baseMs: 1000, factor: 2 },
     whenUnsure: 'always',
   };
+  return retryLayer(pays, policy);
+}
+
+/** Ana buys a book, and the shop charges her. @param key an idempotency key, which the bank recognizes on a retry. */
+function buying({ serviceMs }: Knobs, shop: Layer, key?: string): Actors {
   return {
-    ...asker('ana', 'shop/retry', { patienceMs: 120_000, key }),
-    ...stack('shop', retryLayer(pays, policy), { callers: ['ana/asker'] }),
+    ...asker('ana', `shop/${shop.name}`, { patienceMs: 120_000, key }),
+    ...stack('shop', shop, { callers: ['ana/asker'] }),
     ...bank({ serviceMs, knowsKeys: key !== undefined }),
   };
 }
 
-const withKey = (knobs: Knobs) => buying(knobs, endpointLayer('bank/api'), 'order-17');
+const orderId = 'order-17';
+const withKey = (knobs: Knobs): Actors => buying(knobs, retrying(knobs), orderId);
 
 /** Before each retry, the shop checks the bank's statement. */
 function askingFirst(knobs: Knobs): Actors {
   const branches = { payments: endpointLayer('bank/api'), statement: endpointLayer(statement) };
   return withStatement(
-    buying(knobs, { name: 'ask-first', machine: askFirstMachine, input: {}, kind: 'perCall', branches }),
+    buying(
+      knobs,
+      retrying(knobs, { name: 'ask-first', machine: askFirstMachine, input: {}, kind: 'perCall', branches }),
+    ),
   );
 }
 
@@ -97,6 +105,10 @@ const theBank = amendLane(charges('The bank', account, asked), ({ id, spans, arr
 /** Three causes of the same timeout. One try is enough to show them. */
 const silence = (knobs: Partial<Knobs>) => ({ knobs: { tries: 1, serviceMs: 1000, ...knobs }, axisMs: 5000 });
 
+function anaHears(record: TraceRecord, matches: (event: Typed) => boolean): boolean {
+  return record.kind === 'step' && record.actor === ana && matches(record.event);
+}
+
 const triesIn = (trace: Trace) => stepsWith(trace, 'call', 'retry');
 
 /** What Ana hears, and whether it's true. */
@@ -104,6 +116,7 @@ const toldOfPayment: OutcomeReader = (trace) => {
   const note = topic('told', 'Ana is told');
   const settled = stepsOf(trace, ana).find(({ event }) => event.type === 'settled');
   if (!settled) return [note('open', 'nothing', 'Ana never hears how it ended.')];
+  if (isPending(settled.event)) return [note('plain', `it is pending, ${at(settled.atMs)}`, undefined, settled.atMs)];
   const hasWorked = isSuccess(settled.event);
   const answer = `it ${hasWorked ? 'worked' : 'failed'}, ${at(settled.atMs)}`;
   if (toldOfCharge(ana, account)(trace).verdict !== 'broken')
@@ -132,7 +145,7 @@ export default lesson({
   scene: { drawing: { name: 'ledger', options: { layout: 'tries', price, names: { customer: 'Ana' } } } },
   vantage: 'omniscient',
   knobs,
-  cast: (knobs) => buying(knobs, endpointLayer('bank/api')),
+  cast: (knobs) => buying(knobs, retrying(knobs)),
   starts: { ana: 1000 },
   faults: ({ network }) => {
     if (network === 0) return [];
@@ -148,7 +161,8 @@ export default lesson({
     'last-charge': last(emits('bank/charges', 'charged')),
     'all-quiet': last(({ kind }) => kind === 'step'),
     'ana-is-told': enters('ana/asker', 'failed'),
-    'ana-is-thanked': (record) => record.kind === 'step' && record.actor === ana && isSuccess(record.event),
+    'ana-is-thanked': (record) => anaHears(record, isSuccess) && !anaHears(record, isPending),
+    'left-pending': (record) => anaHears(record, isPending),
   },
   conditions: { 'near-miss': ({ header: { knobs } }) => knobs['serviceMs']! >= knobs['tryMs']! - 100 },
   numbers: {
@@ -213,6 +227,11 @@ export default lesson({
       knobs: { serviceMs: 10_000 },
       cast: withKey,
     },
+    pending: {
+      title: 'Send a key, and say “pending” when the tries run out',
+      summary: 'Somebody has to ask the bank again later, with the same key.',
+      cast: (knobs) => buying(knobs, fallbackLayer(retrying(knobs), pendingAnswer), orderId),
+    },
   },
   danger: { network: [0, 2], serviceMs: [100, 6000, 'low'] },
   calm: { network: 0, serviceMs: 1000 },
@@ -243,9 +262,9 @@ show 14 s`,
       of: ['request-lost'],
     },
     'pays-once': {
-      statement: 'Ana pays once, and is told so.',
+      statement: 'Ana pays once, and is told nothing false.',
       check: all(chargedOnce(account), toldOfCharge(ana, account)),
-      of: ['ask-first', 'patient', 'corrected'],
+      of: ['ask-first', 'patient', 'corrected', 'pending'],
     },
   },
   sources: [

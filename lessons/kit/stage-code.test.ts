@@ -94,10 +94,7 @@ test.each([
   ],
   ['lost-watch/corrected', ["zk.on('expired', refresh);"]],
   ['lost-watch/also-reads', ["zk.on('expired', refresh);"]],
-  [
-    'did-it-happen/corrected',
-    ['const key = order.id;', '{ key }', "// better: 'pending'", 'if (!claim(key)) return result(key);'],
-  ],
+  ['did-it-happen/pending', ['const key = order.id;', '{ key }', 'pending', 'if (!claim(key)) return result(key);']],
   ['two-holders/long-session', ['40']],
   ['did-it-happen/patient', ['10']],
   ['idempotency/claim', ['if (!await store.claim(key, 5000)) return;', 'await store.set(key);']],

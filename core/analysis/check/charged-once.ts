@@ -1,4 +1,4 @@
-import { chargesOf } from '../facts/charges.ts';
+import { chargesOf, isPending } from '../facts/charges.ts';
 import type { Trace } from '../../trace/record.ts';
 import { isSuccess } from '../facts/calls.ts';
 import { isComplete, stepsOf, stepsWith, effectsIn } from '../facts/steps.ts';
@@ -42,14 +42,14 @@ export function chargedAgain(bank: string): Check {
 }
 
 /**
- * The customer is told that it worked if there is a charge, and that it failed if there is none. Measures the charges
- * made by then.
+ * The customer is told that it worked only if there is a charge, and that it failed only if there is none. “Pending” is
+ * true either way. Measures the charges made by then.
  */
 export function toldOfCharge(payer: string, bank: string): Check {
   return (trace) => {
     const { answer, hasWorked, charges, found } = answerOf(trace, payer, bank);
     if (!answer || !isComplete(trace)) return { verdict: 'unknown', why: `${payer} is told nothing` };
-    if (hasWorked === charges.length > 0) return { verdict: 'holds', ...found };
+    if (isPending(answer.event) || hasWorked === charges.length > 0) return { verdict: 'holds', ...found };
     const why = hasWorked ? 'a payment that never happened “worked”' : 'a payment that happened “failed”';
     return { verdict: 'broken', why, records: [answer.seq], ...found };
   };

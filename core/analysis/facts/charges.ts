@@ -49,6 +49,13 @@ export function chargeReader(bank: string, isProgram: boolean): (step: Step) => 
   };
 }
 
+/** What a shop answers when its tries have run out, and it can't tell whether the bank has charged. */
+export const pendingAnswer = 'pending';
+
+export function isPending(settled: Typed | undefined): boolean {
+  return textOf(settled?.['outcome'], 'value') === pendingAnswer;
+}
+
 /** A shop ships whenever one of its servers gets a confirmation from the bank. */
 export function shipmentsIn(trace: Trace): Step[] {
   return stepsOf(trace, 'timeout').filter(({ effects }) => effects.some(isSuccess));

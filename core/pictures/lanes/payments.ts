@@ -1,4 +1,4 @@
-import { chargesOf, type Charge } from '../../analysis/facts/charges.ts';
+import { chargesOf, isPending, type Charge } from '../../analysis/facts/charges.ts';
 import { textOf } from '../../trace/fields.ts';
 import type { LaneOf } from '../frame/figure/run.ts';
 import { requestsIn } from '../../analysis/facts/calls.ts';
@@ -20,11 +20,14 @@ export function attemptsLane(id: string, name: string, address: string): LaneOf 
     const gaveUp = steps.filter(
       (step, i) => i > 0 && markOf(run, steps[i - 1]!) === 'calls' && step.event.type !== 'settled',
     );
+    const saysPending = stepsOf(run.trace, 'fallback').some(({ effects }) => effects.some(isPending));
     const spans = steps.map((step): LookChange => {
       const { atMs, effects } = step;
       const outcome = textOf(effects.find(({ type }) => type === 'settled')?.['outcome'], 'type');
       if (outcome === 'succeeded')
         return { atMs, ...ground('holds', '“Thank you”', '“Thanks”'), label: 'says “Thank you”' };
+      if (outcome === 'failed' && saysPending)
+        return { atMs, ...ground('doubtful', '“Payment pending”', '“pending”'), label: 'says “Payment pending”' };
       if (outcome === 'failed')
         return { atMs, ...ground('done', '“Payment failed”', '“failed”'), label: 'says “Payment failed”' };
       const mark = markOf(run, step);

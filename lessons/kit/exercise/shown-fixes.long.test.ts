@@ -14,7 +14,7 @@ const shown: Record<string, [fix: string, ...others: string[]]> = {
   'build-a-lock-1': ['ephemeral'],
   'build-a-lock-2': ['herd', 'ephemeral'],
   'build-a-lock-3': ['next-in-line', 'line'],
-  'did-it-happen': ['corrected', 'once', 'ask-first'],
+  'did-it-happen': ['pending', 'once', 'ask-first'],
   idempotency: ['corrected', 'claim', 'bank-only', 'lock'],
   'lost-watch': ['corrected', 'persistent', 'watch-again'],
   'orphan-lock': ['corrected'],

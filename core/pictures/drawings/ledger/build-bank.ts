@@ -1,6 +1,6 @@
 /** The bank's side of a ledger of payments, and what the customer sees of it. */
 import { errorIn, isSuccess } from '../../../analysis/facts/calls.ts';
-import { type Charge, chargesOf } from '../../../analysis/facts/charges.ts';
+import { type Charge, chargesOf, isPending } from '../../../analysis/facts/charges.ts';
 import { type Transfer, transfersOf } from '../../../analysis/facts/messages.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { elided } from '../../frame/figure/shape.ts';
@@ -12,6 +12,7 @@ import { beforeStart } from '../../stage/fold.ts';
 import type { Run } from '../../stage/run.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
+import type { Typed } from '../../../trace/record.ts';
 import { amissAt, type Change, lateReply, messageOf, trackFrom } from './build-entries.ts';
 import type { LedgerCustomer, LedgerLine, LedgerSlip, SlipContent } from './data.ts';
 
@@ -92,7 +93,7 @@ export function customerOf(run: Run, box: string, address: string, price: number
   const answers = steps.flatMap((step) =>
     step.effects
       .filter((effect) => effect.type === 'settled' && effect['to'] === address && errorIn(effect) !== 'inProgress')
-      .map((effect): Change<Status> => [step, isSuccess(effect) ? thanks : failure]),
+      .map((effect): Change<Status> => [step, screenAfter(effect)]),
   );
   const screen = trackFrom<Status>([
     [beforeStart, cart],
@@ -101,6 +102,11 @@ export function customerOf(run: Run, box: string, address: string, price: number
     [run.harms.find(({ kind }) => kind === 'misled'), { ...failure, tone: 'harm' }],
   ]);
   return { box, price, screen, taps: taps.map(instantOf), charges };
+}
+
+function screenAfter(settled: Typed): Status {
+  if (isPending(settled)) return pending;
+  return isSuccess(settled) ? thanks : failure;
 }
 
 export function customerCharges(run: Run, charges: readonly Charge[]): LedgerCustomer['charges'] {
@@ -119,4 +125,5 @@ export function totalOf({ charges, price }: LedgerCustomer): LedgerSlip['content
 export const cart: Status = { text: 'Your cart', tone: 'done' };
 export const paying: Status = { text: 'Paying…', tone: 'calls' };
 export const thanks: Status = { text: 'Thank you!', tone: 'holds' };
+export const pending: Status = { text: 'Payment pending', short: 'Pending', tone: 'doubtful' };
 export const failure: Status = { text: 'Payment failed', short: 'Failed', tone: 'done' };

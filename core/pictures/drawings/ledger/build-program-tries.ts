@@ -7,7 +7,7 @@ import type { Instant } from '../../frame/stage/track.ts';
 import type { Run } from '../../stage/run.ts';
 import { excerpt } from '../../../text/excerpt.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
-import { bankOf, failure, paying, thanks } from './build-bank.ts';
+import { bankOf, failure, paying, pending, thanks } from './build-bank.ts';
 import { localMessage, timedOut, trackFrom } from './build-entries.ts';
 import { answerTo, bankLine, bankSlip, isQuestion } from './build-program-bank.ts';
 import { isHarmAt, mostRows, orderOf, programCustomer, waitOf } from './build-program.ts';
@@ -77,6 +77,7 @@ function resultsOf(run: Run, shop: string): [Instant, Status][] {
 
 function screenOf(returned: string | null): Status {
   if (returned === 'paid') return thanks;
+  if (returned === 'pending') return pending;
   if (returned === 'failed') return failure;
   return { text: returned === null ? 'No result' : `“${excerpt(returned, 8)}”`, tone: 'done' };
 }

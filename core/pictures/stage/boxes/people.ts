@@ -3,6 +3,7 @@
 import { involving } from '../../../analysis/check/harm.ts';
 import { billReader } from '../../../analysis/facts/bills.ts';
 import { errorIn, isRefusal, isSkip, isSuccess } from '../../../analysis/facts/calls.ts';
+import { isPending } from '../../../analysis/facts/charges.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
 import type { Feed } from '../../../trace/feed.ts';
@@ -45,13 +46,15 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
     bank.steps,
     ({ effects }) => effects.some(({ type }) => type === 'charged') || undefined,
   );
-  const isToldPaid = trackOf(feed, member.steps, ({ event, from, to }) => {
-    return event.type === 'settled' && from !== to ? isSuccess(event) : undefined;
+  const toldPaid = trackOf(feed, member.steps, ({ event, from, to }) => {
+    if (event.type !== 'settled' || from === to) return undefined;
+    return isPending(event) ? 'pending' : isSuccess(event);
   });
-  const value = derived(feed, [states, hasPaid, isToldPaid], (): (Status & { note?: string }) | undefined => {
-    const [told, truth] = [latest(isToldPaid), latest(hasPaid) ?? false];
+  const value = derived(feed, [states, hasPaid, toldPaid], (): (Status & { note?: string }) | undefined => {
+    const [told, truth] = [latest(toldPaid), latest(hasPaid) ?? false];
     if (told === undefined)
       return latest(states)?.tone === 'waits' ? { text: 'Paying…', tone: 'calls' } : latest(states);
+    if (told === 'pending') return { text: 'Payment pending', short: 'Pending', tone: 'doubtful' };
     const words = told ? { text: 'Thank you!' } : { text: 'Payment failed', short: 'Failed' };
     if (told === truth) return { ...words, tone: told ? 'holds' : 'done' };
     return { ...words, tone: 'waits', isFalse: true, note: truth ? 'Bank: charged' : 'Bank: no charge' };

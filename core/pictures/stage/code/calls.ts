@@ -264,7 +264,7 @@ function javascriptPaymentCode(program: Program): Lines {
     { text: '  } catch {' },
     { text: `    if (n < ${totalCalls - 1}) await sleep(${waitText(backoff, totalCalls, String)});`, at: retryWaiting },
     { text: '  }' },
-    { text: `return 'failed';${hasKey ? " // better: 'pending'" : ''}`, ...onGivingUp },
+    { text: `return '${textOf(inputOf(program.own, 'fallback'), 'value') ?? 'failed'}';`, ...onGivingUp },
   ];
 }
 
