@@ -67,7 +67,7 @@ function midOverlapMs({ trace }: SceneRun): number | undefined {
 const shared = {
   staging: { speed: 1.5, proofMs: midOverlapMs },
   titles: { code: 'What every worker runs' },
-  notTried: 'lost connections, or a freeze that outlasts a session',
+  notTried: 'lost connections, or a freeze that ends a session',
 };
 
 export const buildALockExercises: Exercise<LockScene>[] = [

@@ -79,7 +79,7 @@ export const idempotencyExercise: Exercise<ShopScene> = {
     'Go on only if store.claim(order.id, 5000) is true, and pass { key: order.id } to bank.charge.',
   ],
   notTried:
-    'a freeze that outlasts a claim, or a death right around ship(): for those, the warehouse needs the key, too',
+    'a freeze during which a claim expires, or a death right around ship(): for those, the warehouse needs the key, too',
   scenes: {
     burst: { ...requestsAt(0, 5, 10, retryMs), hasFaults: true },
     single: { summary: 'Only one request comes.', ...requestsAt(0) },

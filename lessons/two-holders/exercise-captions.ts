@@ -9,7 +9,7 @@ import { nameOf } from '../../core/text/names.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { ExerciseCaption, SceneRun } from '../kit/exercise/exercise.ts';
 
-/** Tells a freeze that outlasts the session, without the znodes and watches that this lesson leaves out. */
+/** Tells a freeze that ends the session, without the znodes and watches that this lesson leaves out. */
 export function freezeSentences({ trace, people }: SceneRun): { atMs: number; text: string }[] {
   const name = nameOf(people[0]!);
   const expiredMs = expiriesOf(trace)[0]?.record.atMs;

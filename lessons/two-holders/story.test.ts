@@ -49,7 +49,7 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
     ],
     [isUnlocked, 'Ana wrote anyway', 'Ana wasn’t told', 'that the lock is hers: two holders'],
     [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'gives Ana token 1, and Bo 2'],
-    [expiredMs <= nowMs, `Took her lock at ${duration(expiredMs)}`, 'ZooKeeper gives Bo the lock'],
+    [expiredMs <= nowMs, `Took her lock at ${duration(expiredMs)}`, 'Her session expires, and Bo gets the lock'],
     [isOrderly, 'No harm', 'Still one holder', 'Bo will write next'],
     [
       isKept,

@@ -76,7 +76,7 @@ export const glossary = {
   'fencing-token': {
     term: 'fencing token',
     definition:
-      'A number that goes up with every new holder of a lock. A resource refuses any number lower than the highest it has seen.',
+      'A number that goes up with every new holder of a lock. A resource refuses any number lower than the highest it has seen, but a write that is based on a read still needs a version check.',
     also: 'zombie write, late write, stale writer',
   },
   generation: {
@@ -97,7 +97,8 @@ export const glossary = {
   },
   holds: {
     term: 'holds',
-    definition: 'What the ensemble says: the first znode in line is the holder’s.',
+    definition:
+      'Owns the first znode in line. ZooKeeper only keeps the znodes; the clients agree that the first one holds the lock.',
     also: 'lock owner',
   },
   'hybrid-clock': {
@@ -189,7 +190,7 @@ export const glossary = {
   session: {
     term: 'session',
     definition:
-      'Ties a client to an ensemble. It survives lost connections, and ends when the client closes it or the ensemble hears nothing for the session timeout.',
+      'Ties a client to an ensemble. It survives lost connections, and ends when the client closes it or the ensemble hears nothing for the session timeout, counted from its last heartbeat or request.',
     also: 'session expired, SessionExpired, SessionExpiredException, KeeperErrorCode, heartbeat, GC pause',
   },
   stale: { term: 'stale', definition: 'True before a change, and read after it.', also: 'stale read, old value' },
