@@ -16,6 +16,7 @@ import { storyMoves } from '../../web/build/charts/story-moves.ts';
 import { sampleOf } from '../suite/sampled.ts';
 import { expectPinnedHashes, expectPinnedSvg, type PictureSeries } from './pin.ts';
 import { desktop, playedPictures, positionOf, stagePicture } from './stage-pictures.ts';
+import { stateNamesIn } from './state-names.ts';
 import { type BeatTake, chartProblems, stageProblems } from './story-problems.ts';
 
 const fileOf = ({ id }: Lesson, name: string) => new URL(`../../lessons/${id}/${name}`, import.meta.url);
@@ -63,6 +64,8 @@ test.each(sampleOf(lessons, 6).map((lesson) => [lesson.id, lesson] as const))(
     const takes = [...beatTakes(lesson, beats, services.simulate)];
     expect.soft(takes.flatMap(stageProblems)).toEqual([]);
     expect.soft(chartProblems(lesson, takes, storyMoves(lesson, beats, services.simulate))).toEqual([]);
+    const series = takes.map(beatSeries);
+    expect.soft(stateNamesIn([series, takes.map(({ take }) => ({ ...take, stage: take.stage.steps }))])).toEqual([]);
     const { runs } = beats.find((beat) => beat.kind === 'end')!;
     expect(runs).not.toEqual([]);
     for (const [index, { script }] of runs.entries()) {
@@ -71,7 +74,7 @@ test.each(sampleOf(lessons, 6).map((lesson) => [lesson.id, lesson] as const))(
       await expectPinnedSvg(name, stagePicture(stage, desktop, positionOf(stage, until)));
     }
     await expectPinnedHashes(`lessons/${id}`, [
-      ...takes.map(beatSeries),
+      ...series,
       ...recordedSeries(lesson, runs),
       endingSeries(lesson, services.simulate),
     ]);

@@ -1,4 +1,4 @@
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
 import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
 import { planStage } from '../../core/pictures/frame/stage/plan.ts';
@@ -16,6 +16,7 @@ import { primers } from '../../lessons/primers.ts';
 import { playFallacy } from '../../web/pages/fallacies/play-fallacy.ts';
 import { expectPinnedHashes, type PictureSeries } from './pin.ts';
 import { shapesPicture, sizes, spread, stagePicture } from './stage-pictures.ts';
+import { stateNamesIn } from './state-names.ts';
 
 test.each(primers.map((primer) => [primer.id, primer] as const))('primer %s looks as pinned', async (id, primer) => {
   const series = storyBeats(primer).map((beat): PictureSeries => {
@@ -26,6 +27,7 @@ test.each(primers.map((primer) => [primer.id, primer] as const))('primer %s look
       play.seek(atMs);
       return sizes.map((size) => stagePicture(play.stage, size, { atMs }));
     });
+    expect.soft(stateNamesIn([pictures, play.strip.rows, play.progress])).toEqual([]);
     return [`beat ${beat.id}`, pictures];
   });
   await expectPinnedHashes(`primers/${id}`, series);

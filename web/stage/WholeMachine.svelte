@@ -3,6 +3,7 @@
   import type { Chart } from '../../core/pictures/frame/chart/chart.ts';
   import { describeDiagram } from '../../core/pictures/frame/chart/diagram.ts';
   import { drawDiagram } from '../../core/pictures/frame/chart/draw-diagram.ts';
+  import { machineTitle } from '../../core/pictures/frame/chart/words.ts';
   import ChartView from './ChartView.svelte';
 
   interface Props {
@@ -30,7 +31,7 @@
 >
   <header>
     <div>
-      <h2>The whole <code>{chart.id}</code> machine</h2>
+      <h2>The whole {machineTitle(chart)} machine</h2>
       <p>Thick outline: {name}, now. ● marks where a machine or a group of states starts.</p>
     </div>
     <button type="button" onclick={() => dialog?.close()}>Close</button>

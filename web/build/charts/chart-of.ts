@@ -1,10 +1,10 @@
 import type { AnyStateMachine } from 'xstate';
 import { apiName, type Chart, type ChartGraph, type StaticChart } from '../../../core/pictures/frame/chart/chart.ts';
 import { columnLayout } from '../../../core/pictures/frame/chart/column-layout.ts';
-import type { Diagram, PlacedDiagram } from '../../../core/pictures/frame/chart/diagram.ts';
+import type { Diagram, DiagramState, PlacedDiagram } from '../../../core/pictures/frame/chart/diagram.ts';
 import { overviewOf } from '../../../core/pictures/frame/chart/flat-overview.ts';
 import { type Elk, layOutDiagram } from '../../../core/pictures/frame/chart/lay-out-diagram.ts';
-import { machineTitle, triggerWords } from '../../../core/pictures/frame/chart/words.ts';
+import { machineTitle, shortWords, triggerWords } from '../../../core/pictures/frame/chart/words.ts';
 import { fits } from '../../../core/pictures/views/machine.ts';
 import { diagramOf } from '../../../core/node/own-machine/diagram.ts';
 import { formatList } from '../../../core/text/sentence.ts';
@@ -17,7 +17,14 @@ import { plainLabels } from './plain-labels.ts';
 const wideColumn = 560;
 
 export async function chartOf(machine: AnyStateMachine, elk: Elk): Promise<Chart> {
-  return { ...graphOf(machine), whole: await layOutDiagram(wholeDiagram(machine), elk) };
+  const whole = wholeDiagram(machine);
+  return { ...graphOf(machine), whole: await layOutDiagram({ ...whole, root: inWords(machine.id, whole.root) }, elk) };
+}
+
+/** The site's readers see states in words. Static charts keep the names that a program passes to `matches`. */
+function inWords(machine: string, state: DiagramState): DiagramState {
+  const name = state.path ? shortWords(machine, state.path) : state.name;
+  return { ...state, name, children: state.children.map((child) => inWords(machine, child)) };
 }
 
 export async function staticChartOf(machine: AnyStateMachine, elk: Elk): Promise<StaticChart> {

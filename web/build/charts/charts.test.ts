@@ -76,10 +76,13 @@ describe('plain words', () => {
 });
 
 test('the words beneath a name don’t repeat it', () => {
-  const beneath = (id: string) => graphOf(machineOf(id)).states.slice(0, 3).map(wordsBeneathName);
+  const beneath = (id: string) =>
+    graphOf(machineOf(id))
+      .states.slice(0, 3)
+      .map(({ short, words }) => wordsBeneathName(short, words));
   expect(beneath('breaker')).toEqual([['calls pass'], ['refuses calls'], ['on trial']]);
   expect(beneath('session').flat()).not.toContain('connects');
-  expect(beneath('retry').slice(0, 2)).toEqual([[], ['is calling']]);
+  expect(beneath('retry').slice(0, 2)).toEqual([[], []]);
 });
 
 test('a run that only fails still shows the way to success', () => {
@@ -241,9 +244,11 @@ describe('the chart of a lock that takes any deletion for its turn', async () =>
     expect(['A', 'C'].map(markLook)).toMatchObject([{ look: 'solid ink' }, { look: 'solid waits' }]);
   });
 
-  test('has the states’ names from the API in bold, where there is room', () => {
+  test('has the states’ short names in bold, where there is room', () => {
     const namesIn = (given: typeof room) =>
-      drawChart(scene, given, stage).shapes.filter((shape) => shape.is === 'text' && shape.text === 'queued.waiting');
+      drawChart(scene, given, stage).shapes.filter(
+        (shape) => shape.is === 'text' && shape.text === 'waiting' && shape.look === 'ink strong',
+      );
     expect(namesIn({ ...room, height: 400 })).toMatchObject([{ look: 'ink strong' }]);
     expect(namesIn({ ...room, width: 328, height: 120 })).toEqual([]);
   });

@@ -38,7 +38,7 @@ test('a chart has the foreseen arrows before any is taken, and gains those that 
 
 test('states stay in place from beat to beat', () => {
   const [first, second] = withSharedLayouts([{ chart: small }, { chart: full }]).map(({ chart }) =>
-    textsIn(draw(chart, tripped, 0)).filter(({ text }) => ['closed', 'open', 'halfOpen'].includes(text)),
+    textsIn(draw(chart, tripped, 0)).filter(({ text }) => ['closed', 'open', 'half-open'].includes(text)),
   );
   expect([first, second.length]).toEqual([second.slice(0, 2), 3]);
 });
@@ -70,7 +70,7 @@ test('a crowd is counted by state', () => {
   play.press({ control: 'all' });
   play.seek(play.nowMs + 100);
   const chart = chartOf(play, 'retry');
-  expect(wordsIn(draw(chart, play))).toContain('is calling\n50');
+  expect(wordsIn(draw(chart, play))).toContain('calling\n50');
   expect(latestChange(chart, play.stage, instantAt(play.nowMs))?.text).toBe('50 calling.');
 });
 

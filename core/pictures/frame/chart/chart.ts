@@ -59,9 +59,9 @@ export function apiName({ path }: Pick<ChartState, 'path'>): string {
 }
 
 /** @returns what a state's words add to its name: nothing for `is idle` or `connects`, and `calls pass` for `is closed (calls pass)`. */
-export function wordsBeneathName(state: Pick<ChartState, 'path' | 'words'>): string[] {
-  const [, said = '', remark] = /^(?:is |has )?([\w -]+?)(?: \((.*)\))?$/.exec(state.words) ?? [];
-  if (stemOf(said) !== stemOf(apiName(state))) return [state.words];
+export function wordsBeneathName(name: string, words: string): string[] {
+  const [, said = '', remark] = /^(?:is |has )?([\w -]+?)(?: \((.*)\))?$/.exec(words) ?? [];
+  if (stemOf(said) !== stemOf(name)) return [words];
   return remark === undefined ? [] : [remark];
 }
 

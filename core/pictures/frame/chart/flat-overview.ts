@@ -8,7 +8,7 @@ export function overviewOf(chart: ChartGraph, states: readonly ChartState[], arr
     path: state.path,
     tone: state.tone,
     name: apiName(state),
-    details: wordsBeneathName(state),
+    details: wordsBeneathName(apiName(state), state.words),
     isFinal: !chart.arrows.some(({ from }) => from === state.path),
   }));
   // A chart gives a success an arrow of its own, but a diagram has one for each pair of states.

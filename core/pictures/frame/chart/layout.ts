@@ -2,7 +2,7 @@
 import { memoizeRecent } from '../../../collections/memoize-recent.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
-import { apiName, arrowKey, wordsBeneathName } from './chart.ts';
+import { arrowKey, wordsBeneathName } from './chart.ts';
 import { type Grid, isBetween, placementsOn } from './grid.ts';
 import { type ChartGeometry, grown, placeLabels } from './labels.ts';
 import type { ChartOutline } from './outline.ts';
@@ -19,7 +19,7 @@ export interface FlatLayout extends ChartGeometry {
 interface Wording {
   /** By path. */
   texts: Record<string, { lines: string[]; width: number }>;
-  /** The first line of each text is the state's name in the API. */
+  /** The first line of each text is the state's short name. */
   hasNames: boolean;
   fontSize: number;
   width: number;
@@ -84,7 +84,9 @@ function wordingOf({ states, isCounted }: ChartOutline, style: (typeof wordings)
   const hasNames = 'hasNames' in style;
   const texts = states.map((state) => {
     const wrap = (text: string): string[] => (wrapAt === Infinity ? [text] : wrapLines(text, wrapAt, fontSize));
-    const lines = hasNames ? [apiName(state), ...wordsBeneathName(state).flatMap(wrap)] : wrap(state[of]);
+    const lines = hasNames
+      ? [state.short, ...wordsBeneathName(state.short, state.words).flatMap(wrap)]
+      : wrap(state[of]);
     return { lines, width: Math.max(...lines.map((line) => textWidth(line, fontSize, true))) };
   });
   return {
