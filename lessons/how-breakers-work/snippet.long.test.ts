@@ -13,7 +13,7 @@ import primer from './primer.ts';
 const driver = `
 from queue import Queue
 from threading import Thread
-breaker, result, outcomes, paused = Breaker(), {}, {}, Queue()
+result, outcomes, paused = {}, {}, Queue()
 now = lambda: at_ms / 1000
 def user(id):
   def call(timeout):
@@ -21,7 +21,7 @@ def user(id):
     paused.put(id)
     if outcomes[id].get() == 'failed': raise TimeoutError
     return 'succeeded'
-  try: result[id] = breaker.run(call, TimeoutError)
+  try: result[id] = breaker(call, TimeoutError)
   except Refused: result[id] = 'rejected'
   except TimeoutError: result[id] = 'failed'
   paused.put(id)

@@ -152,10 +152,12 @@ function triesOf(feed: Feed, calls: Stream<CallNews>): Track<boolean> {
 
 function countCalls(calls: Stream<CallNews>, workers?: Member, breaker?: Member): StripCalls {
   const seconds: StripCalls['seconds'] = [];
-  calls.forEach(({ sentMs, outcome }) => {
-    const counts = (seconds[Math.floor(sentMs / 1000)] ??= { answered: 0, failed: 0, pending: 0 });
-    counts[outcome]++;
-    if (outcome !== 'pending') counts.pending--;
+  const countsAt = (atMs: number) => (seconds[Math.floor(atMs / 1000)] ??= { answered: 0, failed: 0, pending: 0 });
+  calls.forEach(({ atMs, sentMs, outcome }) => {
+    if (workers) {
+      countsAt(sentMs)[outcome]++;
+      if (outcome !== 'pending') countsAt(sentMs).pending--;
+    } else if (outcome !== 'pending') countsAt(atMs)[outcome]++;
   });
   const refused: StripCalls['refused'] = [];
   breaker?.steps.forEach((step) => {

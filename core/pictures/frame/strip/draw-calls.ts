@@ -1,5 +1,5 @@
 /** The calls of each second as a column. To the right of the run's head are the retries that are already due. */
-import { range } from 'd3-array';
+import { median, range } from 'd3-array';
 import { type Box, px, touch } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import type { Pen } from '../stage/pen.ts';
@@ -29,12 +29,7 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
   const shown = range(first, Math.ceil(axis.toMs / 1000));
   const ghostly = shown.map((second) => sentIn(ghost?.calls, second));
   const refused = shown.map((second) => calls.refused[second] ?? 0);
-  const most = Math.max(
-    6,
-    2 * (calls.capacity ?? 0),
-    ...ghostly,
-    ...shown.map((second, i) => sentIn(calls, second) + refused[i]!),
-  );
+  const most = Math.max(6, 2 * (calls.capacity ?? 0), ...ghostly, tallestColumn(calls, shown));
   const unit = (height - (ghost ? 12 : 0)) / most;
   const gap = isNarrow ? 1 : 2;
   const columns: Box[] = [];
@@ -58,10 +53,12 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
       bar(look, fromMs, Math.min(toMs, headMs), base, count);
       base += count;
     }
-    bar(callLooks.refused, fromMs, Math.min(toMs, headMs), base, refused[i]!);
+    bar(callLooks.refused, fromMs, Math.min(toMs, headMs), base, Math.min(refused[i]!, most - base));
     bar('trough', fromMs, toMs, base, ghostly[i]! - base);
     bar('waits planned', Math.max(fromMs, headMs), toMs, 0, Math.min(most, due[i]!));
   }
+  for (const [i, second] of shown.entries())
+    if (sentIn(calls, second) + refused[i]! > most) drawCutOff(sheet, second, refused[i]!, top + 8, columns);
   if (calls.capacity) {
     const y = floor - calls.capacity * unit;
     const capacity = `capacity: ${Math.floor(calls.capacity)}`;
@@ -72,6 +69,23 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
   }
   if (due.some(Boolean))
     drawBeside(sheet, 'waits strong', isNarrow ? 'due' : 'retries due', [x(headMs) + 4, sheet.top + 7]);
+}
+
+/** When a breaker opens, it refuses a whole queue at once. That column is cut off, or it would flatten the others. */
+function tallestColumn(calls: StripCalls, shown: readonly number[]): number {
+  const sent = shown.map((second) => sentIn(calls, second));
+  const totals = shown.map((second, i) => sent[i]! + (calls.refused[second] ?? 0));
+  const usual = median(totals.filter((total) => total > 0)) ?? 0;
+  return Math.max(...sent, Math.min(Math.max(...totals), 2 * usual));
+}
+
+/** Counts the refusals of a column that is cut off, on whichever side is free. */
+function drawCutOff(sheet: StripSheet, second: number, refused: number, y: number, columns: readonly Box[]): void {
+  const text = `${refused} refused`;
+  const left = noteBox(text, [sheet.x(second * 1000) - 3, y], 'end');
+  const right = noteBox(text, [sheet.x((second + 1) * 1000) + 1, y], 'start');
+  const places = [left, right].filter((place) => !columns.some((column) => touch(place, column)));
+  drawNote(sheet, '', text, places);
 }
 
 function drawBeside(sheet: StripSheet, look: string, text: string, at: Point): void {
@@ -123,8 +137,8 @@ export function drawCallKeys(sheet: StripSheet, row: StripRow & CallsRow, { y: t
   const keys: [name: string, look: string][] = [
     ['answered', callLooks.answered],
     ['failed', callLooks.failed],
-    ['pending', callLooks.pending],
   ];
+  if (row.calls.capacity) keys.push(['pending', callLooks.pending]);
   if (refused.length > 0) keys.unshift(['refused', callLooks.refused]);
   if (ghost) keys.unshift([ghost.label, 'trough']);
   const fitting = isNarrow ? 0 : clamp(Math.floor((height - 14) / 15), 0, keys.length);

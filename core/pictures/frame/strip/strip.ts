@@ -75,7 +75,10 @@ export interface CallsRow {
 }
 
 export interface StripCalls {
-  /** Those that go out over the wire, by the second in which they were sent. */
+  /**
+   * Those that go out over the wire. Against a `capacity` they are load, and count in the second in which they were sent.
+   * Otherwise they count when they end, so that no failure stands before its cause.
+   */
   seconds: (Record<'answered' | 'failed' | 'pending', number> | undefined)[];
   /** Those that a breaker refuses, by the second. */
   refused: (number | undefined)[];
