@@ -104,5 +104,5 @@ const style = `
 .calls span{min-width:0;border-top:3px solid var(--c);padding-top:3px;color:var(--i)}
 .calls .asked{--c:var(--calls);--i:var(--calls-ink)}
 .calls .nobody{--c:var(--violated);--i:var(--violated-ink)}
-@media(max-width:900px){.calls{grid-template-columns:94px 1fr;font-size:13px;line-height:1.2}.calls b{font-size:13px}}
+@media(max-width:900px){.calls{grid-template-columns:94px 1fr;padding-top:18px;font-size:13px;line-height:1.2}.calls b{font-size:13px}}
 `.replaceAll('\n', '');

@@ -51,6 +51,7 @@ export function drawQuestions(scene: Scene, { questions }: StageCascade, panel: 
   }
   for (const [row, [label, tone]] of Object.entries(tallyTones).entries()) {
     const count = outcomes.filter((outcome) => outcome === label).length;
+    if (count === 0 && label === 'failed') continue;
     const look = count > 0 ? tone : '';
     const y = tallyY + (row + 0.5) * rowHeight;
     if (plan.isTight) {

@@ -77,15 +77,16 @@ function callerLoop(program: Program, { retryMs, jitterCapMs, tries }: CallerInp
 function javascriptCallerLoop({ retryMs, jitterCapMs, tries }: CallerInput): Lines {
   const grows = jitterCapMs !== undefined && jitterCapMs > retryMs;
   const wait = jitterCapMs === undefined ? retryMs : `Math.random() * ${grows ? 'ms' : jitterCapMs}`;
+  const topic = 'retries';
   return [
     grows && { text: `let ms = ${retryMs};` },
     { text: tries === undefined ? 'while (true)' : 'for (let n = 1; ; n++)' },
     { text: '  try { return await model.call(); }', at: ['caller:calling'] },
-    { text: '  catch (refusal) {' },
-    tries !== undefined && { text: `    if (n === ${tries}) throw refusal;`, at: ['caller:refused'] },
-    { text: `    await sleep(${wait});`, at: backingOff },
-    grows && { text: `    ms = Math.min(2 * ms, ${jitterCapMs});` },
-    { text: '  }' },
+    { text: '  catch (refusal) {', topic },
+    tries !== undefined && { text: `    if (n === ${tries}) throw refusal;`, at: ['caller:refused'], topic },
+    { text: `    await sleep(${wait});`, at: backingOff, topic },
+    grows && { text: `    ms = Math.min(2 * ms, ${jitterCapMs});`, topic },
+    { text: '  }', topic },
   ];
 }
 
