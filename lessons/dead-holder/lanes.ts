@@ -1,6 +1,6 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Band, Mark } from '../../core/pictures/frame/figure/figure.ts';
-import type { BandOf, LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import type { Band, Mark, Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { cutAt, during, inTurn, blank } from '../../core/pictures/frame/figure/spans.ts';
@@ -42,11 +42,23 @@ export function worker(who: string): LaneOf {
     const after = givesUp.map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
     notes.push(...givesUp.map(({ atMs }) => ({ atMs, text: 'gives up' })));
     return {
-      spans: during(lane.spans, after, { says: 'has given up' }),
+      spans: during(withHang(lane.spans, run), after, { says: 'has given up' }),
       marks: [...lane.marks, ...marks, ...givesUp.map(stopAt)],
       ...(notes.length > 0 && { notes }),
     };
   });
+}
+
+/** A hang doesn't look like work. Too long a wait behind it is harm from when a crash would have been over. */
+function withHang(spans: readonly Span[], { trace }: RunView): Span[] {
+  const hangs = stepsOf(trace, 'ana/caller').filter(({ event }) => event.type === 'hang');
+  const sessionTimeoutMs = Number(trace.header.knobs['sessionTimeoutMs']);
+  const overdue = spans
+    .filter(({ look, tone, toMs }) => look === 'thin' && tone === 'waits' && toMs > patienceMs)
+    .flatMap(({ toMs }) => hangs.map(({ atMs }) => ({ fromMs: atMs + sessionTimeoutMs, toMs })))
+    .filter(({ fromMs, toMs }) => fromMs < toMs);
+  const toned = spans.map((span): Span => (span.says === 'hangs' ? { ...span, tone: 'doubtful' } : span));
+  return during(toned, overdue, { tone: 'harm', label: 'still waits', short: 'waits' });
 }
 
 /**

@@ -125,7 +125,8 @@ session timeout ${seconds(knobs.sessionTimeoutMs)}
 65 s: kill ana
 expect bo holds the lock after 65 s
 show 82 s`,
-    lanes: ['lock', 'bo'],
+    // Bo's lane here also marks the part of his wait that is too long.
+    lanes: ['lock', 'bo=bo'],
   },
   outcome: [lostAlive, stuckInLine, turnSpoiled, handover],
   goal: 'work-goes-on',

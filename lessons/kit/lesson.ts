@@ -80,6 +80,7 @@ export interface LessonText<K extends string> {
   knobs?: Partial<Record<K, number>>;
   /**
    * The lanes that the text draws too, which a test compares. `session=entry` names a lane that the text calls `entry`.
+   * A lane written with `=` may also highlight a part of a bar.
    * A lesson without them compares the two runs in a test of its own.
    */
   lanes?: readonly string[];

@@ -53,8 +53,8 @@ function expectSameLanes(lesson: Lesson, knobs: Knobs): void {
   for (const lane of lesson.text!.lanes!) {
     const [id = '', idInText = id] = lane.split('=');
     const [expected, found] = [barsOf(ofLesson, id, endMs), barsOf(ofText, idInText, endMs)];
+    const bars = lane.includes('=') ? joined(expected) : expected;
     // Lanes with different ids also differ in tone.
-    const bars = id === idInText ? expected : joined(expected);
     const style = ({ look, tone, wrong = false }: Span) => (id === idInText ? [look, tone, wrong] : [look]);
     expect(found.map(style), `${lane}\n${text}`).toEqual(bars.map(style));
     const gapsMs = bars.flatMap(({ fromMs, toMs }, at) => [fromMs - found[at]!.fromMs, toMs - found[at]!.toMs]);

@@ -9,7 +9,7 @@ import { phoneWidth } from './phone.ts';
 import { partInWire, partsInBox } from './plan-across.ts';
 import { handOf, roomInWire, roomsOf } from './rooms.ts';
 import { baseline, centreOf, clamp, drawStatus, drawTag, frameOf, inset, type Scene, writeFitting } from './scene.ts';
-import type { CardBox, StageBox } from './stage.ts';
+import type { CardBox, StageBox, Status } from './stage.ts';
 import { indexAt, valueAt } from './track.ts';
 
 /** A person or a process: its mark and name, its thing, and what it believes. */
@@ -35,7 +35,7 @@ export function drawCard(scene: Scene, card: CardBox): void {
     for (const [index, part] of parts.entries()) drawPart(scene, part, rooms[index]!);
   if (!plan.isAcross && card.parts[0]?.is === 'heartbeats')
     drawLowPulse(scene, card.parts[0], frameOf(scene, card.id), head);
-  const status = valueAt(card.status, scene.now);
+  const status = waitBehindHang(scene, card) ?? valueAt(card.status, scene.now);
   const [x, y] = centreOf(foot);
   const book = valueAt(card.book ?? [], scene.now);
   if (book)
@@ -50,6 +50,16 @@ export function drawCard(scene: Scene, card: CardBox): void {
   if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width + (isShort ? -6 : 4), plan.sizes.text);
   const inWire = plan.isAcross && partInWire(stage, card);
   if (inWire) drawPart(scene, inWire, roomInWire(scene, card.id));
+}
+
+/** Behind a hung holder nothing else moves, so a waiter's card counts how long it has waited. */
+function waitBehindHang({ stage, now }: Scene, card: CardBox): Status | undefined {
+  if (card.parts[0]?.is !== 'heartbeats' || valueAt(card.condition, now)) return undefined;
+  if (!stage.boxes.some(({ condition }) => valueAt(condition, now) === 'hung')) return undefined;
+  const [sinceMs = 0, , status] = card.status[indexAt(card.status, now)] ?? [];
+  const seconds = Math.floor((now.atMs - sinceMs) / 1000);
+  if (status?.tone !== 'waits' || seconds < 1) return undefined;
+  return { ...status, text: `has waited ${seconds} s`, short: `waits ${seconds} s` };
 }
 
 /** Inside a wide card, and under a narrow one. */
@@ -131,7 +141,10 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   const hasPulse = partsInBox(scene.stage, box, scene.plan.isAcross)[0]?.is === 'heartbeats';
   // Its cardiogram carries the tag, which leaves the card's edge to the fault's switch.
   if (condition === 'frozen' && hasPulse && roomsOf(scene, box).body.width > 0) return;
-  const hungMs = scene.now.atMs - box.condition[indexAt(box.condition, scene.now)]![0];
+  const [sinceMs] = box.condition[indexAt(box.condition, scene.now)]!;
+  // One that is down from the start hasn't died.
+  if (condition === 'dead' && sinceMs === 0) return;
+  const hungMs = scene.now.atMs - sinceMs;
   const isTimed = condition === 'hung' && hasPulse && scene.plan.width >= phoneWidth && hungMs >= 1000;
   const words = isTimed ? `hung for ${Math.floor(hungMs / 1000)} s` : condition;
   drawTag(scene, words, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));

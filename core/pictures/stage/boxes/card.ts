@@ -36,9 +36,10 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
   const alive =
     cast.isStory && speakers[0]!.machine === 'program' ? programStatus(feed, cast, members, spoken) : spoken;
   const isDead = deathsOf(feed, speakers[0]!.steps, role.id);
-  const status = derived(feed, [alive, isDead], (): Status | undefined =>
-    latest(isDead) ? { text: 'was killed', tone: 'done' } : latest(alive),
-  );
+  const status = derived(feed, [alive, isDead], ({ atMs }): Status | undefined => {
+    if (!latest(isDead)) return latest(alive);
+    return atMs > 0 ? { text: 'was killed', tone: 'done' } : { text: 'not started', tone: 'done' };
+  });
   const [own] = members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []);
   const parts = own ? [own] : libraryParts(feed, cast, role.id, members);
   return { status, parts: parts.length > 0 ? parts : caller.parts, ...bookOf(feed, cast, speakers[0]!) };
