@@ -119,7 +119,7 @@ test('an entry outlives its process as a ghost, and leaves a gap that does harm 
   expect(lane(figure, 'ana')).toEqual(['0–6 bar holds', '9–14 bar holds', '14–25 bar holds wrong']);
   expect(figure.bands).toMatchObject([{ between: ['entry', 'ana'], toMs: 25_000 }]);
   expect(figure.arrows).toMatchObject([
-    { from: 'ana', to: 'entry', refused: true, label: 'refused: the entry exists' },
+    { from: 'ana', to: 'entry', refused: true, label: 'refused: the znode exists' },
   ]);
 });
 

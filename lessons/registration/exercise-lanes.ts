@@ -12,7 +12,7 @@ import { statesOf } from '../../core/pictures/lanes/states.ts';
 const entry: LaneOf = (run) => {
   const { trace } = run;
   const claims = claimsOf(trace);
-  const listed = () => ({ label: 'Ana', says: 'on the list' });
+  const listed = () => ({ label: 'Ana', says: 'clients find it' });
   const left = () => ({ label: 'left by the dead process', short: 'old', says: 'left over' });
   const isDead = hasLeft(trace, 'ana');
   const backMs = isDead ? 0 : (faultIntervals(trace, 'pause', 'ana').at(-1)?.toMs ?? 0);

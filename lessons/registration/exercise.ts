@@ -43,7 +43,7 @@ const longFreeze = away('pause', 15_000);
 
 export const registrationExercise: Exercise = {
   id: 'registration',
-  goal: 'Within 30 s of any restart, freeze, outage or lost message, Ana is on the list to stay, without polling. If she dies, her znode goes.',
+  goal: 'Within 30 s of any restart, freeze, outage or lost message, Ana has a znode that stays, without polling. If she dies, her znode goes.',
   staging: { speed: 2 },
   titles: { code: 'What Ana runs when she starts' },
   start: { code },
@@ -68,13 +68,13 @@ export const registrationExercise: Exercise = {
     },
     {
       label: 'Delete the old znode first',
-      result: 'Off the list',
+      result: 'Nobody finds her',
       source: { code: code.replace('  try', '  await zk.delete(path).catch(() => {});\n$&') },
       why: 'The earlier “Delete” ran in every new session. This one runs only at startup, so nothing registers her after a lost session or request.',
     },
     {
       label: 'Register on reconnect',
-      result: 'Off the list',
+      result: 'Nobody finds her',
       source: { code: registersOn('connected') },
       why: 'Enough for a freeze. But after a quick restart, she still takes the old znode for her own.',
     },
@@ -95,7 +95,7 @@ export const registrationExercise: Exercise = {
     return { actors: { ...actors, ...lookup('a-client', path, servers) }, script };
   },
   lanes: entryLanes,
-  bands: [harms(['entry', 'ana'], 'the list is wrong', 'wrong list')],
+  bands: [harms(['entry', 'ana'], 'clients are misled', 'misled')],
   attacks: ({ trace, scene }) =>
     scene === usual
       ? [
@@ -121,7 +121,7 @@ export const registrationExercise: Exercise = {
       const create = actsOf(trace, 'submit').findLast(({ request }) => request.op.startsWith('create'));
       const atMs = lastFaultMs(run) + withinMs;
       return isListed
-        ? { ...failure('broken', 'Her znode stays on the list.', create, 'outlives her'), atMs }
+        ? { ...failure('broken', 'Her znode stays after she has died.', create, 'outlives her'), atMs }
         : undefined;
     }
     const dueMs = lastFaultMs(run) + withinMs;

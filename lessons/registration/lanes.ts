@@ -5,7 +5,21 @@ import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { listingsOf } from '../../core/analysis/facts/holdings.ts';
 import { noticeableMs } from '../../core/analysis/facts/overlaps.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { registration } from '../../core/pictures/lanes/session.ts';
+import { entry, registration } from '../../core/pictures/lanes/session.ts';
+
+/** The story speaks of a znode that clients find, and of no list. */
+export const anasZnode = amendLane(entry('ana', 'Ana’s znode', 'entry', 'new-ana'), ({ spans }) => ({
+  spans: spans.map((span) =>
+    span.look === 'ground' ? { ...span, label: 'clients find it', short: 'found', says: 'clients find it' } : span,
+  ),
+}));
+
+/** The second process of a deploy. Before it starts, it is down, but nobody has killed it. */
+export const newProcess = amendLane(registration('new-ana'), ({ spans, marks }) => ({
+  name: 'New Ana',
+  spans: spans.map((span) => (span.fromMs === 0 ? { ...span, says: 'hasn’t started' } : span)),
+  marks: marks.filter(({ atMs }) => atMs > 0),
+}));
 
 /** What Ana believes, and when she gets a new session. A false belief has no label: the band needs the room. */
 export const ana = amendLane(registration('ana'), ({ spans }, run) => {
@@ -20,7 +34,7 @@ export const ana = amendLane(registration('ana'), ({ spans }, run) => {
   return { spans, ...(notes.length > 0 && { notes }) };
 });
 
-/** Ana has no entry. That does harm once she runs and counts on one. */
+/** Ana has no znode. That does harm once she runs and counts on one. */
 export const notFound: BandOf = (lanes, _harms, run) => {
   const harms = lanes.flatMap(({ spans }) => spans.filter(({ tone }) => tone === 'harm'));
   return listingsOf(run.trace).flatMap(({ toMs: fromMs }, at, listings): Band[] => {

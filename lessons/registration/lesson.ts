@@ -1,19 +1,20 @@
 import { participantOf } from '../../core/trace/participant-of.ts';
 import { foundInTheEnd, registeredInVain } from '../../core/analysis/check/found-in-the-end.ts';
 import { reached, type Finding } from '../../core/analysis/check/verdict.ts';
+import { killed } from '../../core/analysis/facts/faults.ts';
 import { entered, isComplete, stepsOf, type Step } from '../../core/analysis/facts/steps.ts';
 import { requestedPath, znodeChanges, seesZnodes } from '../../core/analysis/facts/znodes.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
 import { lookup, registered } from '../../core/simulator/cast/registries.ts';
+import type { Actors } from '../../core/kernel/actor.ts';
 import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { registryScene } from '../kit/registry-scene.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { entry } from '../../core/pictures/lanes/session.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
-import { ana, notFound } from './lanes.ts';
+import { ana, anasZnode, newProcess, notFound } from './lanes.ts';
 
 const path = '/services/ana';
 
@@ -25,6 +26,22 @@ const registers =
     ...lookup('a-client', path, servers),
   });
 
+/** A deploy starts a second process while Ana's first is running. It fails its health check, and is killed. */
+function overlapping(strategy: RegistrarInput['strategy']) {
+  return {
+    knobs: { goneMs: 0 },
+    cast: (knobs: { sessionTimeoutMs: number }, place: { servers: number }): Actors => ({
+      ...registers(strategy)(knobs, place),
+      ...registered('new-ana', { path, strategy }, { timeoutMs: knobs.sessionTimeoutMs, servers: place.servers }),
+    }),
+    // A session connects as soon as its process exists, so the new process is down until the deploy.
+    faults: (): Fault[] => [
+      { type: 'kill', process: 'new-ana', fromMs: 0, toMs: 6000 },
+      { type: 'kill', process: 'new-ana', fromMs: 10_000 },
+    ],
+  };
+}
+
 /** The reply to Ana's `create`. */
 const isReply = (record: TraceRecord, error: string | null): boolean =>
   record.kind === 'step' && record.event['id'] === 'register' && record.event['error'] === error;
@@ -33,10 +50,17 @@ export default lesson({
   id: 'registration',
   title: 'Back, and not found',
   topic: 'Service discovery',
-  question: 'I restarted. Am I still on the list?',
+  question: 'I restarted. Can clients still find me?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { ...registryScene, client: 'heart', machine: 'registrar' },
+  scene: {
+    ...registryScene,
+    boxes: [{ id: 'ana' }, { id: 'new-ana', name: 'New Ana' }, { id: 'a-client', name: 'Clients', tier: 'below' }],
+    sessions: ['ana', 'new-ana'],
+    code: ['ana'],
+    client: 'heart',
+    machine: 'registrar',
+  },
   explains: 'membership',
   knobs: {
     sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 20_000, step: 1000 }),
@@ -53,6 +77,7 @@ export default lesson({
     'entry-goes': (record) => entered(record, 'lookup', 'missing') && record.atMs > 1000,
     registers: (record) => isReply(record, null),
     'already-exists': (record) => isReply(record, 'NodeExists'),
+    'new-ana-is-stopped': (record) => killed(record) === 'new-ana' && record.atMs > 0,
     'registers-again': (record) => isReply(record, null) && record.atMs > 1000,
   },
   timedFaults: {
@@ -64,7 +89,7 @@ export default lesson({
   conditions: { 'slow-restart': ({ header }) => header.knobs['goneMs']! > 5000 },
   endMs: 45_000,
   axisMs: 25_000,
-  lanes: [entry('ana', 'Ana’s znode'), ana],
+  lanes: [anasZnode, ana, newProcess],
   bands: [notFound],
   remedies: {
     replacing: {
@@ -78,7 +103,7 @@ export default lesson({
       cast: registers('everySession'),
     },
     corrected: {
-      title: 'Register whenever the znode goes',
+      title: 'Wait for the old znode, in every new session',
       summary: 'Until the old znode goes, clients get her old address.',
       cast: registers('ownEntry'),
     },
@@ -97,8 +122,18 @@ export default lesson({
     },
     'always-replacing': {
       title: 'Delete the old znode, in every new session',
-      summary: 'If its owner is still alive, she takes it off the list.',
+      summary: 'She has to be sure that its owner is dead.',
       cast: registers('replacingEverySession'),
+    },
+    'overlap-replacing': {
+      title: 'A second process deletes the znode',
+      summary: 'A deploy starts it beside the first, and is then rolled back.',
+      ...overlapping('replacingEverySession'),
+    },
+    'overlap-waiting': {
+      title: 'A second process waits for the znode',
+      summary: 'A deploy starts it beside the first, and is then rolled back.',
+      ...overlapping('ownEntry'),
     },
   },
   danger: { trouble: [0, 1], goneMs: [300, 20_000], goneFromMs: [4000, 8000] },
@@ -124,27 +159,27 @@ show 25 s`,
   },
   outcome: [stillListed, aside(expiredSessions)],
   goal: 'found-again',
-  outcomes: { well: 'listed', late: 'listed late', harm: 'off the list' },
+  outcomes: { well: 'found', late: 'found late', harm: 'not found' },
   claims: {
     'takes-another': {
-      statement: 'Ana takes the entry of her dead process for her own.',
+      statement: 'Ana takes the znode of her dead process for her own.',
       check: reached(registersOwnEntry),
       of: ['as-written', 'short-session', 'every-session'],
     },
     'never-found-again': {
       statement: 'Ana runs, thinks she is registered, and nobody finds her any more.',
       check: registeredInVain,
-      of: ['as-written', 'short-session', 'every-session', 'frozen'],
+      of: ['as-written', 'short-session', 'every-session', 'frozen', 'overlap-replacing'],
     },
     'own-entry': {
-      statement: 'Ana counts as registered only with an entry of her present session.',
+      statement: 'Ana counts as registered only with a znode of her present session.',
       check: registersOwnEntry,
       of: ['corrected'],
     },
     'found-again': {
       statement: 'In the end, clients find Ana.',
       check: foundInTheEnd,
-      of: ['replacing', 'always-replacing', 'corrected'],
+      of: ['replacing', 'always-replacing', 'corrected', 'overlap-waiting'],
     },
   },
   sources: [
@@ -166,7 +201,7 @@ export function registersOwnEntry(trace: Trace): Finding {
     if (!entered(record, 'registrar', 'registered')) continue;
     isUnsure ||= owner === undefined && !seesZnodes(trace);
     if (owner === undefined || owner === present.get(who)) continue;
-    const why = `${who} takes the entry of an earlier session for its own`;
+    const why = `${who} takes the znode of an earlier session for its own`;
     return { verdict: 'broken', why, records: [record.seq] };
   }
   return { verdict: isComplete(trace) && !isUnsure ? 'holds' : 'unknown' };

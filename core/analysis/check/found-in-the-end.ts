@@ -30,8 +30,8 @@ export const foundInTheEnd: Check = (trace) => {
 export const registeredInVain: Check = (trace) => {
   const { verdict, records = [], measured = 0 } = foundInTheEnd(trace);
   const found: Pick<Finding, 'measured' | 'unit'> = { measured, unit: 'ms' };
-  const last = stepsOf(trace, 'registrar').at(-1);
-  const believes = last?.to === 'registered' && !deathOf(trace, participantOf(last.actor));
+  const last = stepsOf(trace, 'registrar').findLast(({ actor }) => !deathOf(trace, participantOf(actor)));
+  const believes = last?.to === 'registered';
   if (verdict !== 'broken' || !believes) return didNotHappen(trace, 'nobody is registered in vain', found);
   return { verdict: 'holds', records, ...found };
 };

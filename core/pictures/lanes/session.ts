@@ -42,10 +42,12 @@ export function connection(who: string, lane?: Pick<Lane, 'id' | 'name'>): LaneO
 /**
  * A service's registry entry as clients find it: a ghost once its process is dead, and a gap once it is deleted. The gap
  * is harm while the service runs and believes that it is registered.
+ *
+ * @param twin another process that registers under the same path.
  */
-export function entry(who: string, name: string, id = 'entry'): LaneOf {
+export function entry(who: string, name: string, id = 'entry', twin?: string): LaneOf {
   return (run) => {
-    const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);
+    const listings = listingsOf(run.trace).filter(({ participant }) => participant === who || participant === twin);
     const listed = () => ({ label: 'on the list', short: 'listed', says: 'on the list' });
     const left = () => ({ label: 'left by the dead process', short: 'left over', says: 'left over' });
     const spans = owned(run, listings, listed, 'missing', left);
@@ -80,7 +82,7 @@ function attempts(run: RunView, who: string, entry: string): Arrow[] {
     const arrow = arrowOf(interval, who, entry);
     const isThere = interval.answer?.event['error'] === 'NodeExists';
     return isThere
-      ? { ...arrow, refused: true, label: 'refused: the entry exists', short: 'already exists' }
+      ? { ...arrow, refused: true, label: 'refused: the znode exists', short: 'already exists' }
       : { ...arrow, says: 'registers' };
   });
 }

@@ -61,7 +61,7 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   isMirrored?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];
-  /** The only card, if the story is about its session: the picture then has room for what each session owns. */
+  /** The card whose session the story is about: the picture then has room for what each session owns. */
   closeUp?: string;
   /** How a client's own side of its session is drawn. */
   client?: 'countdown' | 'heart';

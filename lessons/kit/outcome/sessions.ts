@@ -62,5 +62,5 @@ export const stillListed: OutcomeReader = (trace, { goal }) => {
   const heading = isUnaware
     ? ['Ana is running', `but nobody finds her after ${formatDuration(atMs)}.`]
     : [`Ana drops off the list ${at(atMs)}`, 'for good.'];
-  return [note.harm([harm], `no, her entry is deleted ${at(atMs)}`, heading)];
+  return [note.harm([harm], `no, her znode is deleted ${at(atMs)}`, heading)];
 };

@@ -1,5 +1,6 @@
 /** A close-up is the stage of a story about one client's session. It has room for what each session owns and has asked for. */
 import type { Box } from '../figure/shape.ts';
+import { stack } from './divide.ts';
 import { phoneWidth } from './phone.ts';
 import type { Stage, StageBox, StageCloseUp, ZooKeeperBox } from './stage.ts';
 import { indexAt, type Instant } from './track.ts';
@@ -20,6 +21,9 @@ const narrow = { panel: 0.19, panelWire: 0.035, card: 0.255, wire: 0.135, chartC
 /** A card with only a price tag is no taller than this. */
 const priceHeight = 224;
 
+/** Leaves room for the tag on the lower card. */
+const cardGap = 16;
+
 const hasPrice = (box: StageBox): boolean => box.kind === 'card' && box.parts.some(({ is }) => is === 'price');
 const looksUp = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some(({ is }) => is === 'lookups');
 const hasChart = (box: StageBox): boolean =>
@@ -37,7 +41,8 @@ export function closeUpFrames({ boxes }: Stage, room: Box): Map<string, Box> {
     if (box.kind !== 'card') return shares.panelWire;
     return hasChart(box) ? shares.chartWire : shares.wire;
   };
-  const row = boxes.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const cards: StageBox[] = boxes.filter(({ tier }) => tier === 'code');
+  const row = boxes.filter((box) => cards.indexOf(box) < 1).sort((a, b) => placeOf(a) - placeOf(b));
   const rest = row.reduce((left, box) => left - widthOf(box) - wireAfter(box), 1 + wireAfter(row.at(-1)!));
   const frames = new Map<string, Box>();
   let x = room.x;
@@ -47,5 +52,13 @@ export function closeUpFrames({ boxes }: Stage, room: Box): Map<string, Box> {
     frames.set(box.id, { x, y: room.y + (room.height - height) / 2, width, height });
     x += width + room.width * wireAfter(box);
   }
+  if (cards.length < 2) return frames;
+  // Two processes of one client share its column.
+  const cells = stack(
+    frames.get(cards[0]!.id)!,
+    cards.map(() => 1),
+    cardGap,
+  );
+  for (const [index, { id }] of cards.entries()) frames.set(id, cells[index]!);
   return frames;
 }

@@ -55,7 +55,7 @@ function columnsOf(scene: Scene, zookeeper: ZooKeeperBox, closeUp: StageCloseUp,
       session,
       dial: { at: [middleOf(cell), body.y + (isCramped(scene) ? 22 : 27) + radius], radius },
       slot: inset(cell, Math.max(0, cell.width / 2 - 80), 0),
-      znode: zookeeper.znodes.findLast(({ owner, from }) => owner === closeUp.client && isIn(from)),
+      znode: zookeeper.znodes.findLast(({ owner, from }) => owner === session.owner && isIn(from)),
       watch: zookeeper.watches.findLast(({ from }) => isIn(from)),
       requests: closeUp.requests.filter(({ to }) => isIn(to)),
     };

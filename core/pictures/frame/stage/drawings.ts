@@ -12,7 +12,11 @@ export function drawingOf(stage: Stage, painter: DrawingPainter | undefined): St
 }
 
 function builtInLayoutOf(stage: Stage): StoryDrawing | undefined {
-  if (closeUpOf(stage)) return { frames: (room) => closeUpFrames(stage, room) };
+  if (closeUpOf(stage)) {
+    const frames: StoryDrawing['frames'] = (room) => closeUpFrames(stage, room);
+    // The plain plan would find the column of two processes and their clients too full.
+    return stage.boxes.filter(({ kind }) => kind === 'card').length > 1 ? { columns: 'always', frames } : { frames };
+  }
   const path = pathOf(stage);
   return path && { columns: 'always', frames: (room) => pathFrames(path, room) };
 }

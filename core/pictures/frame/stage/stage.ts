@@ -93,8 +93,6 @@ export interface ZooKeeperBox extends BoxBase {
 }
 
 export interface StageCloseUp {
-  /** The client's card. */
-  client: string;
   /** Pings included. One that is never answered has no end. */
   requests: SessionRequest[];
 }

@@ -11,23 +11,23 @@ import { harmsOf } from './harmed.ts';
 import { treeOf } from './tree.ts';
 
 export function closeUpIn(feed: Feed, { scene }: Cast): Pick<ZooKeeperBox, 'closeUp'> {
-  const client = scene?.closeUp;
-  if (client === undefined) return {};
-  const address = `${client}/session`;
+  if (scene?.closeUp === undefined) return {};
+  const addresses = (scene.sessions ?? [scene.closeUp]).map((client) => `${client}/session`);
   const requests = openList<SessionRequest>(feed);
-  const byXid = new Map<number | undefined, SessionRequest>();
+  const sent = new Map<string, SessionRequest>();
+  const keyOf = (actor: string, message: unknown): string => `${actor} ${numberOf(message, 'xid')}`;
   feed.records('send').forEach((record) => {
-    if (record.actor !== address || record.message.type !== 'request') return;
+    if (!addresses.includes(record.actor) || record.message.type !== 'request') return;
     const request = { from: instantOf(record), op: operationOf(record.message) };
     requests.push(request);
-    byXid.set(numberOf(record.message, 'xid'), request);
+    sent.set(keyOf(record.actor, record.message), request);
   });
-  feed.steps(address).forEach((step) => {
+  feed.steps(...addresses).forEach((step) => {
     const reply = step.event['message'];
-    const request = textOf(reply, 'type') === 'reply' && byXid.get(numberOf(reply, 'xid'));
+    const request = textOf(reply, 'type') === 'reply' && sent.get(keyOf(step.actor, reply));
     if (request) Object.assign(request, { to: instantOf(step), error: textOf(reply, 'error') });
   });
-  return { closeUp: { client, requests } };
+  return { closeUp: { requests } };
 }
 
 /** What clients get when they look the service up. An entry that has outlived its process sends them nowhere. */
@@ -43,12 +43,16 @@ export function lookupParts(feed: Feed, cast: Cast, { input, steps }: Member): S
   treeOf(feed, cast).forEach((event) => {
     if (event.change === 'deleted' && event.path === textOf(input, 'path')) put(isFound, event, false);
   });
-  const condition = conditionOf(feed, [service]);
+  const owner = trackOf(feed, treeOf(feed, cast), ({ path, life }) =>
+    path === textOf(input, 'path') ? life.owner : undefined,
+  );
+  const conditions = new Map((cast.scene?.sessions ?? [service]).map((who) => [who, conditionOf(feed, [who])]));
   const isHarmed = trackOf(feed, harmsOf(feed, cast), () => true);
-  const result = derived(feed, [isFound, condition, isHarmed], (): Status | undefined => {
+  const result = derived(feed, [isFound, owner, ...conditions.values(), isHarmed], (): Status | undefined => {
     if (latest(isFound) === undefined) return undefined;
     if (!latest(isFound)) return { text: `can’t find ${name}`, tone: latest(isHarmed) ? 'harm' : 'waits' };
-    if (latest(condition) === 'dead') return { text: `find a dead ${name}`, tone: 'waits', isFalse: true };
+    if (latest(conditions.get(latest(owner) ?? service) ?? []) === 'dead')
+      return { text: `find a dead ${name}`, tone: 'waits', isFalse: true };
     return { text: `find ${name}`, tone: 'holds' };
   });
   return [{ is: 'lookups', result }];

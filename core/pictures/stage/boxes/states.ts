@@ -31,7 +31,10 @@ export function believing(belief: string, short = belief): Omit<Status, 'tone'> 
 /** The object goes without saying: `waits`, `gives it back`. */
 const briefOf = memoizeByKey((word: string) =>
   word
-    .replace(/ (for the (lock|lease)|for an answer|and tries again|the queue|to be elected)$/, '')
+    .replace(
+      / (for the (lock|lease)|for an answer|and tries again|the queue|to be elected|for the old znode to go)$/,
+      '',
+    )
     .replace(/ the (lock|lease)\b/, ' it')
     .replace('no longer', 'not'),
 );

@@ -54,7 +54,8 @@ function drawRestart(scene: Scene, owner: string, room: Box): Box {
   const condition = conditionOf(scene, owner);
   const back = indexAt(condition, now);
   const [crashedMs = 0, , before] = condition[back - 1] ?? [];
-  if (before !== 'dead' || condition[back]![2] === 'dead') return room;
+  // One that was down from the start has never crashed.
+  if (before !== 'dead' || crashedMs <= 0 || condition[back]![2] === 'dead') return room;
   const [past, gap, present] = stack(room, [1, 1, 1.3], 0) as [Box, Box, Box];
   const [x, y] = centreOf(past);
   const write = (look: string, texts: string[], atY: number, size = plan.sizes.text) =>
