@@ -21,9 +21,21 @@ test('calls that a breaker refuses are no load on the service', () => {
     ['closed', 'open'],
   ]);
   const { seconds, refused } = play.strip.calls!;
-  expect(seconds.length).toBeLessThanOrEqual(Math.ceil(bandsOf(play, 'Breaker').at(-1)![0] / 1000));
+  const timeoutMs = 5000;
+  const lastEndMs = bandsOf(play, 'Breaker').at(-1)![0] + timeoutMs;
+  expect(seconds.length).toBeLessThanOrEqual(Math.ceil(lastEndMs / 1000));
   expect(seconds.at(-1)).toMatchObject({ answered: 0, pending: 0 });
   expect(refused.reduce((sum = 0, count = 0) => sum + count)).toBe(play.number('refused'));
+});
+
+test('no failure stands before the hang, and a queue that is refused at once doesn’t set the scale', () => {
+  const play = playBeat(breakers, 'trip', 1, { isDrawn: true });
+  const [hangsMs] = bandsOf(play, 'Service').find(([, , band]) => band?.text === 'hung')!;
+  const { seconds, refused } = play.strip.calls!;
+  expect(1000 * seconds.findIndex((counts) => Boolean(counts?.failed))).toBeGreaterThan(hangsMs);
+  const strip = liveStrip(play.strip, { nowMs: play.nowMs, headMs: play.headMs, pressesMs: [] });
+  const shapes = stripShapes(planStrip(strip, { width: 736, height: 178 }));
+  expect(shapes).toContainEqual(expect.objectContaining({ text: `${refused.find(Boolean)} refused` }));
 });
 
 test('each failed call of a burst has a retry that is due, and is then sent', () => {
