@@ -36,7 +36,9 @@ export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
 
 /** The running system before any script has loaded. */
 function heroParts(): PageParts {
-  const { play, reply } = new HeroRun();
+  const run = new HeroRun();
+  run.restart();
+  const { play, reply } = run;
   const { description } = stillOf(play, heroRooms.wide);
   const hero = responsiveSvg(heroRooms, description, (room) => shapesSvg(stillOf(play, room).shapes));
   return { hero, reply: trusted(reply) };

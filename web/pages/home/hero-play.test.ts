@@ -5,6 +5,7 @@ const frameMs = 50;
 
 function runFor(screenMs: number): HeroRun {
   const run = new HeroRun();
+  run.restart();
   for (let atMs = 0; atMs < screenMs; atMs += frameMs) run.advance(frameMs);
   return run;
 }

@@ -12,7 +12,7 @@ import { yieldToInput } from '../../site/yield-to-input.ts';
 const workers = ['ana', 'bo'];
 /** The home page's visitors have less patience than a primer's. */
 const speed = 1.5;
-const tickMs = 100;
+const tickMs = 200;
 /** The run starts again before the report is full. */
 const mostLines = 4;
 
@@ -23,6 +23,8 @@ const freezes = workers.map((worker): [string, BeatControl] => [
 ]);
 const believers = ({ workers }: Facts): Facts['workers'] =>
   workers.filter(({ state }) => ['reading', 'editing', 'saving'].includes(state));
+
+const { startMs: connectedMs = 0, ...setup } = locks.beats['lock']!;
 
 /** The lock primer's two workers, of which either can be frozen. */
 const primer = definePrimer<Facts>({
@@ -37,7 +39,7 @@ const primer = definePrimer<Facts>({
       nowMs > facts.savedMs!,
   },
   numbers: { ...locks.numbers, editor: (facts) => facts.workers.find(({ state }) => state === 'editing')?.name ?? '' },
-  beats: { hero: { ...locks.beats['lock']!, cast: locks.cast! } },
+  beats: { hero: { ...setup, cast: locks.cast! } },
 });
 
 /** Ana and Bo take turns under a lock. Whoever is frozen wakes once the other has saved, and that ends the run. */
@@ -46,7 +48,6 @@ export class HeroRun extends OpenRunSource {
 
   constructor() {
     super(new BeatPlay(primer, withoutStory('hero')));
-    this.restart();
   }
 
   get isBroken(): boolean {
@@ -65,9 +66,16 @@ export class HeroRun extends OpenRunSource {
       : `<b>${frozen} is frozen, as in a long GC pause.</b> No heartbeats refill the session.`;
   }
 
+  /** Does one slice of the way to where the holder has a copy of the report. @returns whether it has arrived. */
+  approachCopy(): boolean {
+    if (this.play.number('editor') !== '' || this.play.isOver) return true;
+    this.#playFor(tickMs);
+    return false;
+  }
+
   /** Skips to where the holder has a copy of the report, so that the press shows its effect at once. */
   freezeHolder(): RunEvent {
-    this.#playUntil(() => this.play.number('editor') !== '');
+    while (!this.approachCopy());
     this.#frozen = String(this.play.number('editor'));
     this.play.press({ control: freezeOf(this.#frozen), value: 1 });
     return { type: 'pressed' };
@@ -76,8 +84,8 @@ export class HeroRun extends OpenRunSource {
   /** Begins where Ana has the lock, and Bo waits for it. */
   override restart(): RunEvent {
     this.#frozen = undefined;
-    if (this.play.decisions.length > 0) this.play.restart();
-    this.#playUntil(() => this.play.number('editor') !== '');
+    this.play.restart();
+    while (!this.approachCopy());
     return { type: 'pressed' };
   }
 
@@ -94,24 +102,24 @@ export class HeroRun extends OpenRunSource {
 
   /** For a figure that stands still: shows what the freeze leads to. */
   override settle(): RunEvent {
-    if (this.isBroken) this.#playUntil(() => this.play.holds('lost'));
+    while (this.isBroken && !this.play.holds('lost') && !this.play.isOver) this.#playFor(tickMs);
     return { type: 'moved' };
-  }
-
-  #playUntil(isThere: () => boolean): void {
-    while (!isThere() && !this.play.isOver) this.#playFor(tickMs);
   }
 
   #playFor(byMs: number): void {
     const { play } = this;
     // The primer ignores the press of a worker that is busy.
-    for (const worker of workers) play.press({ control: worker });
+    if (play.nowMs >= connectedMs) for (const worker of workers) play.press({ control: worker });
     if (this.#frozen && play.holds('overtaken')) play.press({ control: freezeOf(this.#frozen), value: 0 });
     play.seek(play.nowMs + Math.round(byMs));
   }
 }
 
+/** Goes to the run's first picture in slices, between which the page can respond. */
 export async function startRun(): Promise<HeroRun> {
   await yieldToInput();
-  return new HeroRun();
+  const run = new HeroRun();
+  do await yieldToInput();
+  while (!run.approachCopy());
+  return run;
 }

@@ -10,6 +10,7 @@ import HeroStage from './HeroStage.svelte';
 export async function startHero(hero: HTMLElement): Promise<void> {
   const part = (id: string) => hero.querySelector<HTMLElement>(`#${id}`)!;
   const toggle = part('break');
+  const clock = part('clock');
   // Loading the simulator, starting the run and drawing it are each enough for one task on a phone.
   await yieldToInput();
   const { startRun } = await import('./hero-play.ts');
@@ -30,7 +31,8 @@ export async function startHero(hero: HTMLElement): Promise<void> {
   part('system').replaceChildren();
   part('system').removeAttribute('aria-busy');
   mount(HeroStage, { target: part('system'), props: { player, toggle, reply: part('reply') } });
-  mount(HeroPause, { target: part('clock'), props: { player } });
   // No frame may pass between the two pictures.
   flushSync();
+  await yieldToInput();
+  mount(HeroPause, { target: clock, props: { player } });
 }
