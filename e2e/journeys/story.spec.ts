@@ -60,7 +60,7 @@ test('Enter on the page goes on, and the progress bar is one stop for Tab', asyn
   await expect(beatHeading(page)).toBeFocused();
   await beatLinks(page).and(page.locator('[aria-current]')).focus();
   await page.keyboard.press('Tab');
-  await expect(page.getByRole('main').locator(':focus')).toHaveCount(1);
+  await expect(page.getByRole('link', { name: 'Explore this run' })).toBeFocused();
 });
 
 test('a link and Back show a beat at rest, and an answer survives a reload', { tag: '@engines' }, async ({ page }) => {
