@@ -12,7 +12,11 @@ export function attackControl(take: ExerciseTake, dragged: DraggedAttack | undef
     attack.drags === 'message'
       ? { ends: ['0', String(max)] as const, widest: `${max} of ${max}` }
       : { originMs: attack.originMs };
-  const control = { label, handle: { value, min: 0, max, step, ...place, invites: !dragged } };
+  const control = {
+    label,
+    isSetting: attack.drags === 'message',
+    handle: { value, min: 0, max, step, ...place, invites: !dragged },
+  };
   if (value === 0) return { ...control, text: 'not yet' };
   if (attack.drags === 'message') return { ...control, text: `${value} of ${max}` };
   if (attack.drags === 'time') return { ...control, text: `at ${formatDuration(value)}` };

@@ -14,16 +14,11 @@ export const handleHeight = 30;
 export const settingPadding = 10;
 const nameGap = 6;
 
-/** A setting has a frame and its own ends. Any other handle stands on the time axis. */
-export function isSetting({ handle }: StripControl): boolean {
-  return handle !== undefined && handle.originMs === undefined;
-}
-
 /** @returns the room for the rails' names, and the height of each rail. Long names take two lines. */
 export function railLayout(control: StripControl, width: number): { nameWidth: number; pitch: number } {
   const names = (control.rails ?? []).map(({ name }) => name);
   const oneLine = Math.max(0, ...names.map((name) => textWidth(name, 13, true))) + nameGap;
-  const widestShare = isSetting(control) ? 0.42 : 0.24;
+  const widestShare = control.isSetting ? 0.42 : 0.24;
   if (oneLine <= width * widestShare) return { nameWidth: oneLine, pitch: width < narrowWidth ? 21 : 25 };
   return { nameWidth: Math.max(0, ...names.map(twoLineWidth)) + nameGap, pitch: 28 };
 }
@@ -32,7 +27,7 @@ export function controlRoom(control: StripControl, width: number): ControlRoom {
   const { label, rails = [] } = control;
   const { nameWidth, pitch } = railLayout(control, width);
   const height = handleHeight + rails.length * pitch + (width < narrowWidth ? 0 : 4);
-  return isSetting(control) ? { height: height + 6, label: '' } : { height, label, nameWidth };
+  return control.isSetting ? { height: height + 6, label: '' } : { height, label, nameWidth };
 }
 
 /** @returns the position of each value. Its range is the whole time axis, or a setting's track. */

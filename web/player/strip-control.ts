@@ -16,17 +16,22 @@ export function stripControl(script: BeatScript, state: ExperimentState, isSolve
   const invites = !isSolved && shown?.isJudged === true && new Set(tries.map((each) => each.value)).size < 2;
   const endText = (end: number): string => (drag.unit === 'ms' ? amountText(end, drag) : String(end));
   const ends = [endText(min), endText(max)] as const;
-  const handle = value === undefined ? undefined : { value, min, max, step, ends, invites };
+  const [widest] = [max, max - step].map((amount) => amountText(amount, drag)).sort((a, b) => b.length - a.length);
+  const handle = value === undefined ? undefined : { value, min, max, step, ends, widest, invites };
   const control = drag.target === 'knob' ? handle && knobControl(drag, handle) : faultControl(script, state, handle);
   return control && { ...control, box: drag.box, rails: railsOf(script, drag, state) };
 }
 
 function knobControl(drag: ScriptDrag, handle: StripHandle): StripControl {
-  const { label, max, step } = drag;
+  const { label } = drag;
   const text = amountText(handle.value, drag);
   if (drag.isMoment) return { label, text, handle: { ...handle, originMs: 0 } };
-  const [widest] = [max, max - step].map((amount) => amountText(amount, drag)).sort((a, b) => b.length - a.length);
-  return { label, text, handle: { ...handle, widest } };
+  return { label, text, isSetting: true, handle };
+}
+
+/** On a long time axis, a short fault's range would be too small to drag or to label. */
+function needsOwnScale({ drag, axisMs = Infinity }: BeatScript): boolean {
+  return drag?.target === 'length' && drag.max - drag.min < axisMs / 3;
 }
 
 function faultControl(script: BeatScript, state: ExperimentState, handle?: StripHandle): StripControl | undefined {
@@ -35,11 +40,13 @@ function faultControl(script: BeatScript, state: ExperimentState, handle?: Strip
   if (!fault) return undefined;
   const { label } = fault;
   const timing = timingOf(script, pick);
-  if (!timing) return { label, text: 'not yet' };
+  const isSetting = needsOwnScale(script);
+  if (!timing) return { label, text: 'not yet', isSetting };
   const { fromMs } = timing;
   const isGrowing = reason === 'hold' && isFaultActive(script, state);
   const heldMs = shown?.pick === pick ? Math.floor((shown.run.atMs - fromMs) / 100) * 100 : 0;
   const forMs = isGrowing ? heldMs : timing.forMs;
+  if (isSetting) return { label, text: seconds(forMs), isSetting, handle: handle && { ...handle, value: forMs } };
   const bar = { fromMs, toMs: fromMs + forMs };
   const isMoment = drag ? drag.target === 'start' : timing.forMs === 0;
   if (isMoment) return { label, text: `at ${seconds(fromMs)}`, bar, handle: handle && { ...handle, originMs: 0 } };

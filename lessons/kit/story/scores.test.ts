@@ -4,15 +4,15 @@ import { choice, ms } from '../knobs.ts';
 import { scoresIn, scoringOf, showScore } from './scores.ts';
 
 test.each([
-  ['50 0 0', 'safe in all 50 runs', ['50 holds']],
-  ['24 0 26', 'harm in 26 of 50 runs', ['24 holds', '26 harm']],
-  ['0 0 50', 'harm in all 50 runs', ['50 harm']],
-  ['40 10 0', 'slow in 10 of 50 runs', ['40 holds', '10 waits']],
-  ['10 18 22', 'harm in 22 of 50 runs, slow in 18', ['10 holds', '18 waits', '22 harm']],
-  ['0 10 40', 'harm in 40 of 50 runs, slow in 10', ['10 waits', '40 harm']],
-])('the row %s reads: %s', (row, sentence, bar) => {
-  const { text, parts } = showScore(scoresIn(`remedy  well  late  harm\r\nfix  ${row}\r\n`).get('fix')!);
-  expect([text, parts.map(({ count, mark }) => `${count} ${mark}`)]).toEqual([sentence, bar]);
+  ['50 0 0', 'safe in all 50 runs', 'holds in all 50', ['50 holds']],
+  ['24 0 26', 'harm in 26 of 50 runs', 'fails in 26', ['26 harm', '24 holds']],
+  ['0 0 50', 'harm in all 50 runs', 'fails in all 50', ['50 harm']],
+  ['40 10 0', 'slow in 10 of 50 runs', 'slow in 10', ['10 waits', '40 holds']],
+  ['10 18 22', 'harm in 22 of 50 runs, slow in 18', 'fails in 22', ['22 harm', '18 waits', '10 holds']],
+  ['0 10 40', 'harm in 40 of 50 runs, slow in 10', 'fails in 40', ['40 harm', '10 waits']],
+])('the row %s reads: %s', (row, ...expected) => {
+  const { text, brief, parts } = showScore(scoresIn(`remedy  well  late  harm\r\nfix  ${row}\r\n`).get('fix')!);
+  expect([text, brief, parts.map(({ count, mark }) => `${count} ${mark}`)]).toEqual(expected);
 });
 
 test('the label names the knobs that really vary, and the claim that is counted', () => {

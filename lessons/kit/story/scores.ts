@@ -19,19 +19,28 @@ export function scoresIn(text: string): Map<string, RemedyScore> {
 const defaultOutcomes: Outcomes = { well: 'safe', late: 'slow', harm: 'harm' };
 
 export function showScore(score: RemedyScore, outcomes = defaultOutcomes): ShownScore {
-  const grades = (['well', 'late', 'harm'] as const).filter((grade) => score[grade] > 0);
+  const grades = (['harm', 'late', 'well'] as const).filter((grade) => score[grade] > 0);
   const runs = score.well + score.late + score.harm;
   // Beside a failed run, a count of the good ones would read as a contradiction.
-  const worst = grades.at(-1)!;
-  const lead = `${outcomes[worst]} in ${grades.length > 1 ? `${score[worst]} of` : 'all'} ${runs} runs`;
+  const worst = grades[0]!;
+  const isAll = grades.length === 1;
+  const lead = `${outcomes[worst]} in ${isAll ? 'all' : `${score[worst]} of`} ${runs} runs`;
+  const verb = { well: 'holds', late: outcomes.late, harm: 'fails' }[worst];
   return {
     text: worst === 'harm' && score.late > 0 ? `${lead}, ${outcomes.late} in ${score.late}` : lead,
-    parts: grades.map((grade) => ({ count: score[grade], mark: gradeMarks[grade], name: outcomes[grade] })),
+    brief: `${verb} in ${isAll ? 'all ' : ''}${score[worst]}`,
+    parts: grades.map((grade) => ({ count: score[grade], mark: gradeMarks[grade] })),
   };
 }
 
+/** @param variant the code that a beat's remedies change. It may already have the fix of an earlier beat. */
+export function baselineOf({ story }: Lesson, variant: string, score: RemedyScore): Scoring['baseline'] {
+  const isFixed = story.remedies.indexOf(variant) > 0;
+  return { label: isFixed ? 'No further fix' : 'No fix', score: showScore(score, story.outcomes) };
+}
+
 /** Read from the same fields as the runs themselves, so that it can't describe another experiment. */
-export function scoringOf({ knobs, story }: Lesson): Scoring {
+export function scoringOf({ knobs, story }: Lesson): Omit<Scoring, 'baseline'> {
   const varied = Object.entries(story.danger).flatMap(([id, range]) => {
     const [least, most, mostly] = range!;
     return least === most ? [] : `${describeRange(knobs[id]!, least, most)}${mostly ? ', mostly low' : ''}`;

@@ -9,11 +9,11 @@ import { shipsOnce } from '../../idempotency/checks.ts';
 import { lessons } from '../../index.ts';
 import { noneTurnedAway } from '../../latency-aware-cache/checks.ts';
 import { allServedIn } from '../../timing-not-load/checks.ts';
+import { meansFor } from '../fixtures/means.ts';
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
 import { type RunGrade, type GradedRun, gradedRuns } from '../story/fifty-runs.ts';
-import { beatsIn } from '../story/markdown.ts';
-import { scriptItemIn } from '../story/script-items.ts';
+import { storyOf } from '../story/story-of.ts';
 
 /** The fifty runs of one remedy. */
 interface Row {
@@ -45,17 +45,19 @@ function rowOf(lesson: Lesson, remedy: string): Row {
   return { remedy, runs, unknown, costs: costs.sort((a, b) => a - b) };
 }
 
-/** The options of each beat that names a winner. */
-function comparisonsIn(id: string): { ids: string[]; winner: string }[] {
-  const beats = beatsIn(readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8'), () => undefined);
-  const idOf = (key: string) => key.split(' ')[0]!;
-  return beats
-    .filter(({ kind }) => kind === 'remedies')
-    .map(({ items }) => items.map(({ key }) => key).filter((key) => !scriptItemIn(key, '') && !key.endsWith('/note')))
-    .flatMap((keys) => {
-      const ticked = keys.find((key) => key.endsWith(' ✓'));
-      return ticked ? { ids: keys.map(idOf), winner: idOf(ticked) } : [];
+/** Each beat that names a winner: the code without its remedies, then the remedies. */
+function comparisonsIn(lesson: Lesson): { ids: string[]; winner: string }[] {
+  return storyFor(lesson)
+    .beats.filter((beat) => beat.kind === 'remedies')
+    .flatMap(({ script, remedies }) => {
+      const winner = remedies.find(({ wins }) => wins)?.id;
+      return winner ? { ids: [script.ghost, ...remedies.map(({ id }) => id)], winner } : [];
     });
+}
+
+function storyFor(lesson: Lesson) {
+  const read = (name: string) => readFileSync(new URL(`../../${lesson.id}/${name}`, import.meta.url), 'utf8');
+  return storyOf(lesson, read('story.md'), meansFor(lesson));
 }
 
 const rowsByLesson = new Map<string, Row[]>();
@@ -63,7 +65,7 @@ const rowsByLesson = new Map<string, Row[]>();
 /** @returns a lesson's runs, made once for all tests. */
 function rowsOf(id: string): Row[] {
   const lesson = findLesson<Lesson>(lessons, id);
-  const remedies = new Set([...lesson.story.remedies, ...comparisonsIn(id).flatMap(({ ids }) => ids)]);
+  const remedies = new Set([...lesson.story.remedies, ...comparisonsIn(lesson).flatMap(({ ids }) => ids)]);
   const rows = rowsByLesson.get(id) ?? [...remedies].map((remedy) => rowOf(lesson, remedy));
   rowsByLesson.set(id, rows);
   return rows;
@@ -93,7 +95,8 @@ test.each(scored)(
     const remedies = rowsOf(id).map(({ remedy }) => remedy);
     const scores = rowsOf(id).map((row) => countOf(row, 'well'));
     // A story may name no winner.
-    const winner = scores[remedies.indexOf(comparisonsIn(id)[0]?.winner ?? '')] ?? Math.max(...scores);
+    const winner =
+      scores[remedies.indexOf(comparisonsIn(findLesson(lessons, id))[0]?.winner ?? '')] ?? Math.max(...scores);
     expect(winner, `${remedies.join(', ')}: ${scores.join(', ')}`).toBe(Math.max(...scores));
     expect(winner).toBeGreaterThan(scores[0]!);
   },
