@@ -8,7 +8,7 @@ import { primers } from '../../lessons/primers.ts';
 import { sampleOf } from '../suite/sampled.ts';
 import { defectsOn, illegibleText, readScreen } from './labels.ts';
 import { useOurFonts, watchForTrouble } from './page.ts';
-import { atRest, beatLinks, button, openBeat, playBeat } from './story-page.ts';
+import { atRest, beatLinks, button, inEachBeat, openBeat, playBeat } from './story-page.ts';
 
 const laptop = { width: 1280, height: 800 };
 const sizes = [{ width: 390, height: 740 }, laptop, { width: 1920, height: 1080 }];
@@ -70,15 +70,6 @@ async function openStory(page: Page, id: string): Promise<{ measure: Measure; pr
       for (const size of new Set([...wanted.filter(isCurrent), ...wanted])) await measureAt(stop, size);
     },
   };
-}
-
-async function inEachBeat(page: Page, visit: (at: number) => Promise<void>): Promise<void> {
-  for (const [at, link] of (await beatLinks(page).elementHandles()).entries()) {
-    if (at > 0) await link.dispatchEvent('click');
-    await page.waitForFunction((opened) => (opened as Element).ariaCurrent, link);
-    await visit(at);
-    await expect(page.getByRole('alert')).toHaveCount(0);
-  }
 }
 
 /** Those other than the one on which the beat has ended. */

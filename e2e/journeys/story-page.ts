@@ -38,3 +38,12 @@ export async function playBeat(page: Page, onRest = async (_stop: number, _isOnT
     await showMe.dispatchEvent('click');
   }
 }
+
+export async function inEachBeat(page: Page, visit: (at: number) => Promise<void>): Promise<void> {
+  for (const [at, link] of (await beatLinks(page).elementHandles()).entries()) {
+    if (at > 0) await link.dispatchEvent('click');
+    await page.waitForFunction((opened) => (opened as Element).ariaCurrent, link);
+    await visit(at);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  }
+}

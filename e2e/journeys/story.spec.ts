@@ -26,6 +26,23 @@ test('the reader sees it work, predicts wrongly, and causes the fault', { tag: '
   expect(trouble).toEqual([]);
 });
 
+for (const [when, beat, guess] of [
+  ['while a lesson’s guess plays', 'two-holders.html#1', 'Only Bo'],
+  ['before the reader has guessed', 'two-holders.html#1', undefined],
+  ['while a primer’s guess plays', 'how-locks-work.html#two-workers', 'Two'],
+])
+  test(`${when}, “Go on” shows the answer, and only then goes on`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await openBeat(page, beat);
+    const words = await beatHeading(page).innerText();
+    if (guess) await button(page, guess).click();
+    await mainButton(page).click();
+    await expect(marked(page, 'Right')).toBeVisible();
+    await expect(beatHeading(page)).toHaveText(words);
+    await mainButton(page).click();
+    await expect(beatHeading(page)).not.toHaveText(words);
+  });
+
 test('the question is answered and tried by keyboard', async ({ page }) => {
   await openBeat(page, 'two-holders.html#1');
   await page.keyboard.press('3');
@@ -54,9 +71,9 @@ test('a clicker reaches the end, past a stage that keeps its size and place', as
 });
 
 test('Enter on the page goes on, and the progress bar is one stop for Tab', async ({ page }) => {
-  await openBeat(page, 'two-holders.html#1');
+  await openBeat(page, 'two-holders.html#0');
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/#5$/);
+  await expect(page).toHaveURL(/#1$/);
   await expect(beatHeading(page)).toBeFocused();
   await beatLinks(page).and(page.locator('[aria-current]')).focus();
   await page.keyboard.press('Tab');

@@ -62,8 +62,8 @@ test('a drag breaks one fix, and the other faces the same fault', { tag: '@engin
   await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
   await page.mouse.up();
   await expect(page.getByRole('button', { name: /[1-4]\d of 50/ })).toBeInViewport();
-  await expect(page.getByRole('button', { name: /Cost:/, pressed: true })).toBeInViewport();
-  await page.getByRole('button', { name: '50 random runs each' }).click();
+  await expect(reply(page).getByText('Cost:')).toBeInViewport();
+  await button(page, '50 random runs').click();
   await expect(page.getByRole('listitem').getByText(/Ana is frozen for: 1\ss to 90\ss/)).toBeInViewport();
   await page.keyboard.press('Escape');
   const length = (await handle(page).getAttribute('aria-valuenow'))!;
@@ -103,14 +103,17 @@ test('the main button and Enter show an unseen rule before they go on, and the t
   await expect(mainButton(page)).toHaveText('Go on');
 });
 
-test('a solved attack labels its bars where there is room, and keeps its heading and type size on a phone', async ({
+test('a solved attack has its bars in a column under “No fix”, and keeps its heading and type size on a phone', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 1080 });
   await openBeat(page, 'two-holders.html#17');
   await useOurFonts(page);
   await playBeat(page);
-  await expect(page.getByText(/Varied:\s+Ana is frozen for[^]*Tested:\s+The report/)).toBeInViewport();
+  const bars = await page.locator('.options').getByRole('img').all();
+  const places = await Promise.all(bars.map(async (bar) => (await bar.boundingBox()).x));
+  expect(places).toEqual([places[0], places[0], places[0]]);
+  await expect(page.locator('.baseline')).toHaveText(/^No fix.*fails in 44/);
   await page.setViewportSize({ width: 390, height: 740 });
   expect((await readScreen(page)).words.join(' ')).toContain(await beatHeading(page).innerText());
   await expect(reply(page)).toHaveCSS('font-size', '14px');
@@ -173,6 +176,8 @@ test('a new case takes another try, by key or press, and keeps the answer', asyn
   await button(page, 'Show me').click();
   await expect(marked(page, 'Wrong')).toHaveCount(0);
   await expect(page.getByRole('insertion').last()).toContainText('ifMatch');
+  await expect(page.getByRole('button', { name: 's3.put' })).toBeDisabled();
+  await button(page, 'Ask again').click();
   await page.getByRole('button', { name: 's3.put' }).click();
   await expect(marked(page, 'Right')).toContainText('s3.put');
   await page.reload();

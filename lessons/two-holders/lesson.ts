@@ -114,7 +114,7 @@ export default lesson({
     },
     corrected: {
       title: 'Refuse writes from old holders',
-      summary: 'Every write carries its holder’s number, and the report has to check it.',
+      summary: 'The report has to check every write’s token.',
       cast: workers({ checks: true }),
     },
   },

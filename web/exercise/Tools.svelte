@@ -1,4 +1,4 @@
-<!-- The row of buttons under the editors. -->
+<!-- The row of buttons above the editors. -->
 <script lang="ts">
   import type { ProgramSource } from '../../core/trace/record.ts';
   import { copyLink } from '../storage/clipboard.ts';
@@ -61,7 +61,7 @@
   .tools {
     flex: none;
     gap: 0 14px;
-    margin-block: -3px -7px;
+    margin-block: -9px -3px;
   }
   .more {
     margin-left: auto;

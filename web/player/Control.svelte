@@ -4,7 +4,8 @@
   import type { ControlStatus } from './beat-source.ts';
 
   const { player, control }: { player: BeatPlayer; control: ControlStatus } = $props();
-  const { id, is, label, short, value, range, mark, side, isDisabled, isPressed, isNeeded } = $derived(control);
+  const { id, is, label, short, flipped, value, range, mark, side, isDisabled, isPressed, isNeeded } =
+    $derived(control);
   const cues = $derived({ pointed: isNeeded && !isDisabled, pressed: isPressed && player.isPlaying });
 </script>
 
@@ -33,7 +34,12 @@
     aria-disabled={isDisabled}
     onclick={() => player.pressControl(id)}
   >
-    <span class="long">{label}</span><span class="short">{short ?? label}</span>
+    <span class="long" data-flipped={flipped?.label}>{label}</span><span
+      class="short"
+      data-flipped={flipped?.short ?? flipped?.label}
+    >
+      {short ?? label}
+    </span>
   </button>
 {/if}
 
@@ -56,6 +62,12 @@
     cursor: pointer;
     user-select: none;
     touch-action: manipulation;
+  }
+  [data-flipped]::after {
+    content: attr(data-flipped);
+    display: block;
+    height: 0;
+    visibility: hidden;
   }
   .button,
   .choice {

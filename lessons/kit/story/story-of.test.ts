@@ -4,7 +4,7 @@ import lesson from '../../two-holders/lesson.ts';
 import { storyOf } from './story-of.ts';
 import type { RemediesBeat } from './story.ts';
 
-const means = { ...meansFor(lesson), scores: 'long-session 24 0 26' };
+const means = { ...meansFor(lesson), scores: 'as-written 6 0 44\nlong-session 24 0 26\ncorrected 50 0 0' };
 
 const whole = `axis: 30 s
 ## They take turns. {#0}

@@ -92,7 +92,7 @@ export interface EndRun {
 export type StagedBeat = Words & {
   script: BeatScript;
   /** What the beat shows besides the stage. */
-  show: 'nothing' | 'code' | 'chart' | 'timeline';
+  show: 'nothing' | 'code' | 'large-code' | 'chart' | 'timeline';
   /** The card whose code is spelled out. */
   open?: string | undefined;
   /** The topics of the lines of code that are folded, because the story has yet to teach them. */
@@ -289,7 +289,10 @@ export interface Remedy extends FixDiff {
 export interface ShownScore {
   /** `harm in 26 of 50 runs`. */
   text: string;
-  parts: { count: number; mark: string; name: string }[];
+  /** Beside its bar: `fails in 26`. */
+  brief: string;
+  /** The worst comes first. */
+  parts: { count: number; mark: string }[];
 }
 
 /** What the remedies' scores mean. */
@@ -298,6 +301,8 @@ export interface Scoring {
   varied: string[];
   /** What is true of a good run. */
   counted: string;
+  /** The same runs without any of the beat's remedies. */
+  baseline: { label: string; score: ShownScore };
 }
 
 /** A lesson's own names for how a run ends. Each comes before a count: `stuck in 13`. */

@@ -119,10 +119,11 @@ function scoreBlocks({ script, remedies, scoring }: RemediesBeat): OutlineBlock[
     { text: score && `${capitalize(score.text)}.`, html: note },
     { text: cost },
   ]);
-  const table: OutlineBlock = { is: 'table', head: ['Fix', 'Over fifty runs', 'Cost'], rows };
-  if (!scoring) return [table];
+  const head = ['Fix', 'Over fifty runs', 'Cost'];
+  if (!scoring) return [{ is: 'table', head, rows }];
+  const { label, score } = scoring.baseline;
   return [
-    table,
+    { is: 'table', head, rows: [[{ label }, { text: `${capitalize(score.text)}.` }, {}], ...rows] },
     { is: 'paragraph', label: 'Harmless if:', text: scoring.counted },
     { is: 'paragraph', label: 'Chosen at random.', text: `${scoring.varied.join('. ')}.` },
   ];

@@ -45,18 +45,13 @@
 </script>
 
 {#snippet heading()}
-  <h2 tabindex="-1" class:unseen={view?.hasBegun() && fit.saves('heading')}>{beat.heading}</h2>
+  <h2 tabindex="-1" class:unseen={!isPhone.current && view?.hasBegun() && fit.saves('heading')}>{beat.heading}</h2>
 {/snippet}
 
 {#snippet column(content: Snippet)}
-  <div
-    class="column"
-    class:tight={fit.saves('goals')}
-    class:full={fit.saves('otherDescriptions')}
-    {@attach fit.watch()}
-  >
+  <div class="column" class:full={fit.saves('sentences')} {@attach fit.watch()}>
     {#if !isPhone.current}{@render heading()}{/if}
-    <div class="lead" class:unseen={fit.saves(view?.hasBegun() ? 'spacing' : 'lead')}><Prose html={beat.html} /></div>
+    <div class="lead" class:unseen={isPhone.current && fit.saves('lead')}><Prose html={beat.html} /></div>
     {@render content()}
     {#if isSolved && map.text}<a class="muted" href="{map.page}{location.search}">{map.text}</a>{/if}
   </div>
@@ -86,9 +81,11 @@
     display: flex;
     flex-direction: column;
     gap: var(--gap);
+    min-height: 100%;
   }
   a {
     align-self: start;
+    margin-top: auto;
   }
   /* On a phone, the question stands above the code. */
   @media (max-width: 900px) {
@@ -109,8 +106,17 @@
   }
   /* When nothing else can give way, the type shrinks, and the goal makes room for a hint, or goes once it is met. */
   @media (max-width: 900px) {
+    .column::after {
+      content: '';
+      flex: 1;
+      margin-top: calc(-1 * var(--gap));
+    }
+    a {
+      order: 1;
+      font-size: var(--words-size);
+      line-height: 1.24;
+    }
     .full {
-      --gap: 4px;
       font-size: 13px;
       line-height: 1.18;
     }
@@ -120,11 +126,11 @@
   }
   @media (min-width: 901px) {
     .column {
-      --gap: 13px;
+      --gap: 11px;
       font-size: 0.94em;
     }
-    .tight {
-      --gap: 9px;
+    a:not(:global(.result) + *) {
+      margin-top: 0;
     }
     /* When nothing else can give way, the code scrolls. */
     .full {

@@ -17,7 +17,7 @@
 </script>
 
 <div class="lines" style:--seats={seats}>
-  {#each reuse(rows) as { line, isRunning, people = [], values = [], blame, fold }, at (fold ? 'fold' : at)}
+  {#each reuse(rows) as { line, isRunning, people = [], values = [], blame, laterBlame, fold }, at (fold ? 'fold' : at)}
     <div
       class="line"
       data-sign={line.sign}
@@ -39,7 +39,14 @@
           </button>
         {:else}<CodeText {line} />{/if}
         {#if blame}<b class="blame">{blame}</b>
-        {:else}{#each values as { text, tone }, index (index)}<b data-mark={tone}>{text}</b>{/each}{/if}
+        {:else if laterBlame || values.length > 0}
+          <span class="badges">
+            {#if laterBlame}<b class="blame later" data-text={laterBlame}></b>{/if}
+            <span>
+              {#each values as { text, tone }, index (index)}<b data-mark={tone}>{text}</b>{/each}
+            </span>
+          </span>
+        {/if}
       </span>
     </div>
   {/each}
@@ -116,9 +123,12 @@
     flex: 1;
     flex-wrap: wrap;
     align-items: center;
-    justify-content: end;
-    column-gap: 4px;
+    column-gap: 0.6em;
     min-width: 0;
+  }
+  /* A badge stands right beside its line. */
+  .body > :global(.code-text) {
+    flex-grow: 0;
   }
   button {
     display: flex;
@@ -158,6 +168,21 @@
     margin-block: 1px 2px;
     background: var(--violated-ink);
     color: var(--ground);
+  }
+  .badges {
+    display: grid;
+    align-items: center;
+  }
+  .badges > * {
+    display: flex;
+    grid-area: 1 / 1;
+    gap: 4px;
+  }
+  .later {
+    visibility: hidden;
+  }
+  .later::before {
+    content: attr(data-text);
   }
   @media (max-width: 1180px) {
     .line {

@@ -8,6 +8,8 @@ export interface CodeRow {
   values?: { text: string; tone?: string | undefined }[];
   /** What the line at fault assumes, once the run has shown it. It may be empty. */
   blame?: string | undefined;
+  /** The blame that is still to come. It takes up its room, so that no line moves then. */
+  laterBlame?: string | undefined;
   /** It is at fault, or will be, so an excerpt must have it. */
   isKey?: boolean;
   /** The row opens and closes this many lines, and stands in for them while it is closed. */

@@ -71,6 +71,7 @@ export function rowsAt(stage: Stage, program: ListedProgram, now: Now, columns: 
     // A value that wrapped would move the page.
     values: wordingsOf(program, line, now).find((values) => columnsOf(values) <= columns - line.text.length) ?? [],
     blame: blame && blame.line === line.index ? (blame.note ?? '') : undefined,
+    laterBlame: blames.find((own) => own.line === line.index)?.note,
   }));
 }
 

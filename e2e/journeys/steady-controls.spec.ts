@@ -1,0 +1,86 @@
+/** Plays every beat on the stage, and checks that no control moves when a result arrives. `-g ID` picks one story. */
+import { expect, type Page, test } from 'playwright/test';
+import { lessons } from '../../lessons/index.ts';
+import { primers } from '../../lessons/primers.ts';
+import { sampleOf } from '../suite/sampled.ts';
+import { useOurFonts } from './page.ts';
+import { atRest, inEachBeat, openBeat, playBeat } from './story-page.ts';
+
+const screens = { laptop: { width: 1280, height: 800 }, phone: { width: 390, height: 740 } };
+
+/** What can't be pressed, and the parts of running text that can: a term, and a sentence's number. */
+const notControls = '.unseen, [aria-disabled=true], .term, .told';
+
+/** @returns a function that names the controls that have moved since its last call. One that comes or goes hasn't moved. */
+async function watchControls(page: Page): Promise<() => Promise<string[]>> {
+  const places = await page.evaluateHandle(() => new Map());
+  return () =>
+    places.evaluate(async (known, exempt) => {
+      // The column is fitted in the frame after its words have changed.
+      for (let frames = 0; frames < 3; frames++) await new Promise(requestAnimationFrame);
+      const before = new Map(known);
+      known.clear();
+      return [...document.querySelectorAll('a, button, input, [role=slider]')].flatMap((control) => {
+        if (!control.checkVisibility({ visibilityProperty: true }) || control.closest(exempt)) return [];
+        const { left, right, top, width, height } = control.getBoundingClientRect();
+        // Another fix has other code, and the buttons of that listing are new.
+        const listing = [...(control.closest('.code-panel')?.querySelectorAll('code') ?? [])]
+          .map((line) => line.textContent)
+          .join();
+        const now = { x: left + width / 2, y: top + height / 2, top, left, right, listing };
+        const was = before.get(control);
+        known.set(control, now);
+        if (was?.listing !== listing) return [];
+        // A handle moves sideways with its value, and a button whose label changes keeps an edge or its middle.
+        const shift = (...edges: string[]) => Math.min(...edges.map((edge) => Math.abs(now[edge] - was[edge])));
+        const distance = control.role === 'slider' ? shift('top') : Math.max(shift('y'), shift('x', 'left', 'right'));
+        const name = control.ariaLabel ?? control.textContent.trim().slice(0, 30);
+        return distance > 1 ? `“${name}” moves by ${Math.round(distance)} px` : [];
+      });
+    }, notControls);
+}
+
+async function movesIn(page: Page): Promise<string[]> {
+  await atRest(page);
+  // A guess replaces its choices with the run. The result comes after that.
+  if (await page.locator('main.ask .choices').isVisible()) await page.keyboard.press('1');
+  await atRest(page);
+  const moved = await watchControls(page);
+  const moves = await moved();
+  const options = page.locator('main .options button[aria-pressed]');
+  await playBeat(page, async () => void moves.push(...(await moved())));
+  for (const option of await options.all()) {
+    await option.dispatchEvent('click');
+    await atRest(page);
+    moves.push(...(await moved()));
+  }
+  return [...new Set(moves)];
+}
+
+for (const [name, viewport] of Object.entries(screens))
+  test.describe(`on a ${name}`, () => {
+    test.use({ viewport, reducedMotion: 'reduce' });
+
+    for (const { id } of [...sampleOf(lessons, 2), ...sampleOf(primers, 1)])
+      test(`${id}: no control moves when a result arrives`, async ({ page }) => {
+        const moves: string[] = [];
+        await openBeat(page, `${id}.html`);
+        await useOurFonts(page);
+        await inEachBeat(page, async () => {
+          const beat = new URL(page.url()).hash.split('?')[0] || '#0';
+          moves.push(...(await movesIn(page)).map((move) => `${id}${beat}: ${move}`));
+        });
+        expect(moves).toEqual([]);
+      });
+  });
+
+test('the check finds a control that a result pushes down, and passes one whose label changes', async ({ page }) => {
+  await page.setContent('<!doctype html><button id="above">Play</button><p></p><button>Go on</button>');
+  const moved = await watchControls(page);
+  await moved();
+  await page.evaluate(() => {
+    document.querySelector('#above').textContent = 'Play it again';
+    document.querySelector('p').style.height = '30px';
+  });
+  expect(await moved()).toEqual([expect.stringMatching(/^“Go on” moves by \d+ px$/)]);
+});
