@@ -13,7 +13,7 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
     why: 'The server ends the session by its own countdown, and can’t tell a client that it can’t reach.',
   },
   registration: {
-    check: 'An ephemeral znode is watched, and created again when it goes, also in a new session.',
+    check: 'Each new session creates its own ephemeral znode, once the old one has gone.',
     why: 'After a quick restart, `NodeExists` may mean the dead process’s znode, which is about to expire.',
   },
   'lost-watch': {
@@ -50,7 +50,7 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
   },
   'two-holders': {
     check: 'Each write under a lock carries a fencing token, which storage checks in the same step.',
-    why: 'A holder can freeze just after checking its lock, and write after the next holder has.',
+    why: 'A holder can freeze after checking its lock, and write after the next holder has. A token doesn’t replace the version check.',
   },
   'which-lock': {
     check: 'You know what keeps this lock alive: a clock, a thread or a connection.',
