@@ -48,7 +48,8 @@ export const readyCourses: readonly ReadyCourse[] = [
           'What is the longest pause we have seen in production, and how long is our lock’s timeout?',
           'Which of our stores can refuse a late write? What do we do about the others?',
         ],
-        search: '`acquire(`, `tryLock(` or `with lock`. Does each write under the lock carry a token and, if it is based on a read, that read’s version?',
+        search:
+          '`acquire(`, `tryLock(` or `with lock`. Does each write under the lock carry a token and, if it is based on a read, that read’s version?',
       },
       {
         id: 'runs-twice',

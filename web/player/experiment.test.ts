@@ -20,7 +20,8 @@ drag: length 1 s to 57 s by 1 s
 const means = { ...meansFor(lesson), scores: 'as-written 6 0 44\nlong-session 24 0 26\ncorrected 50 0 0' };
 const open = readerOf(lesson, storyOf(lesson, story, means).beats[0] as StagedBeat, means.simulate);
 const met = (reader: BeatReader) => reader.status().goals.map(({ isMet }) => isMet);
-const scores = (reader: BeatReader) => reader.status().options!.map(({ score, isScoreShown }) => (isScoreShown ? score!.text : undefined));
+const scores = (reader: BeatReader) =>
+  reader.status().options!.map(({ score, isScoreShown }) => (isScoreShown ? score!.text : undefined));
 
 async function dragAfter(...options: string[]): Promise<BeatReader> {
   const reader = await open();

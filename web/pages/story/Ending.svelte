@@ -11,9 +11,10 @@
   import type { TakeSource } from '../../run/takes.ts';
   import { skipsIn } from '../course/course.ts';
   import { currentCourse, nextInCourse } from '../course/current-course.ts';
-  import type { BeatVisit, PageStory } from './beat-players.ts';
+  import { type BeatVisit, type PageStory, sourceFor } from './beat-players.ts';
   import CodeSheet from './CodeSheet.svelte';
   import { endPlayer, RecordedRun } from './end-players.svelte.ts';
+  import EndChart from './EndChart.svelte';
   import EndCode from './EndCode.svelte';
   import EndHandle from './EndHandle.svelte';
   import EndLinks from './EndLinks.svelte';
@@ -45,6 +46,9 @@
   const inCourse = nextInCourse(story.id, story.titles);
   const skips = skipsIn(currentCourse(), story.id);
   const optional = story.beats.filter(({ id }) => skips.includes(id));
+  const charted = story.beats
+    .filter((each) => each.kind === 'live')
+    .findLast(({ chart, foldsChart }) => chart && !foldsChart);
   const isWide = new MediaQuery('min-width: 901px');
   const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 720px)');
 
@@ -128,6 +132,9 @@
   </p>
   {#if codeFrame && isWide.current}
     <EndCode frame={codeFrame} folds={beat.folds} onexpand={() => (isCodeOpen = true)} />
+  {/if}
+  {#if charted?.chart && hasRoomForTwo.current}
+    <EndChart chart={charted.chart} source={sourceFor(story.id, charted, { at: visit.at, isAtRest: true }, takes)} />
   {/if}
   {#if part === 'recording'}<RecordingNotes recording={recordings[runAt]?.loaded} {isUnderWay} />{/if}
   {#if beat.lessons?.length && !inCourse}<LessonLinks lessons={beat.lessons} />{/if}

@@ -155,11 +155,13 @@ function tagSpot({ plan, stage }: Scene, { x, y, width, height }: Box): TextAnch
   const isAtTop = y < 14;
   if (!plan.isAcross) return [x + 6, isAtTop ? y + height + 5 : y - 5];
   if (x + width > plan.width - 60) return [x - 4, y + 12, 'end'];
+  const column = [...plan.frames.values()].filter((other) => other.x === x);
+  const isStacked = column.some((other) => other.y > y);
+  // In a story, the room above the top card of a column is for its caption.
+  if (stage.isStory && x > 0 && isStacked && column.every((other) => other.y >= y))
+    return [x + width + (plan.width < phoneWidth ? -4 : 4), y + height - 14];
   // Beside a narrow middle column, it would read as part of the next box's name.
   if (plan.width < phoneWidth && x > 0 && !isAtTop) return [x + width / 2, y - 6, 'middle'];
-  if (plan.width < phoneWidth && x > 0 && stage.isStory) {
-    const isStacked = [...plan.frames.values()].some((other) => other.x === x && other.y > y);
-    return isStacked ? [x + width - 4, y + height - 10] : [x + width / 2, y + height + 4, 'middle'];
-  }
+  if (plan.width < phoneWidth && x > 0 && stage.isStory) return [x + width / 2, y + height + 4, 'middle'];
   return isAtTop || plan.isTight ? [x + width + 4, Math.max(12, y + 2)] : [x + width - 42, y - 1, 'end'];
 }

@@ -1,0 +1,28 @@
+<!-- A primer's machine at rest, as a summary beside the ending's code. -->
+<script lang="ts">
+  import type { ChartGraph } from '../../../core/pictures/frame/chart/chart.ts';
+  import type { BeatSource } from '../../player/beat-source.ts';
+
+  interface Props {
+    chart: ChartGraph;
+    /** The run of the beat that the chart belongs to. */
+    source: BeatSource | Promise<BeatSource>;
+  }
+  const { chart, source }: Props = $props();
+</script>
+
+<div>
+  {#await Promise.all([import('../../player/BeatChart.svelte'), source]) then [{ default: BeatChart }, run]}
+    <BeatChart frame={run.frame(true)} {chart} />
+  {:catch}
+    <p>The state machine couldn’t be loaded.</p>
+  {/await}
+</div>
+
+<style>
+  div {
+    position: relative;
+    flex: 0 1 280px;
+    min-height: 190px;
+  }
+</style>
