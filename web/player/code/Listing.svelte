@@ -22,6 +22,7 @@
       class="line"
       data-sign={line.sign}
       class:edited={isEdited(line)}
+      class:fold={fold !== undefined}
       class:running={isRunning}
       class:blamed={blame !== undefined}
     >
@@ -55,6 +56,9 @@
 <style>
   .lines {
     --row: var(--code-row, 1.56em);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
     font: var(--code-size, 13px) / var(--row) var(--mono);
   }
   .line {
@@ -183,6 +187,12 @@
   }
   .later::before {
     content: attr(data-text);
+  }
+  /* Here a listing grows downwards, so only its first row stays put. On a phone, the last one does. */
+  @media (min-width: 901px) {
+    .fold {
+      order: -1;
+    }
   }
   @media (max-width: 1180px) {
     .line {

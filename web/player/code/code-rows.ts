@@ -16,7 +16,7 @@ export interface CodeRow {
   fold?: { count: number; isOpen: boolean };
 }
 
-/** Folds the lines of these topics into one row, which comes last so that it doesn't interrupt the code. */
+/** Folds the lines of these topics into one row, which stands apart so that it doesn't interrupt the code. */
 export function withFolds(rows: readonly CodeRow[], topics: readonly string[], isOpen: boolean): readonly CodeRow[] {
   const inside = rows.filter(({ line }) => line.topic !== undefined && topics.includes(line.topic));
   if (inside.length === 0) return rows;
