@@ -11,9 +11,12 @@ const screens = { laptop: { width: 1280, height: 800 }, phone: { width: 390, hei
 /** What can't be pressed, and the parts of running text that can: a term, and a sentence's number. */
 const notControls = '.unseen, [aria-disabled=true], .term, .told';
 
+type Edge = 'x' | 'y' | 'top' | 'left' | 'right';
+type Place = Record<Edge, number> & { listing: string };
+
 /** @returns a function that names the controls that have moved since its last call. One that comes or goes hasn't moved. */
 async function watchControls(page: Page): Promise<() => Promise<string[]>> {
-  const places = await page.evaluateHandle(() => new Map());
+  const places = await page.evaluateHandle(() => new Map<Element, Place>());
   return () =>
     places.evaluate(async (known, exempt) => {
       // The column is fitted in the frame after its words have changed.
@@ -32,7 +35,7 @@ async function watchControls(page: Page): Promise<() => Promise<string[]>> {
         known.set(control, now);
         if (was?.listing !== listing) return [];
         // A handle moves sideways with its value, and a button whose label changes keeps an edge or its middle.
-        const shift = (...edges: string[]) => Math.min(...edges.map((edge) => Math.abs(now[edge] - was[edge])));
+        const shift = (...edges: Edge[]) => Math.min(...edges.map((edge) => Math.abs(now[edge] - was[edge])));
         const distance = control.role === 'slider' ? shift('top') : Math.max(shift('y'), shift('x', 'left', 'right'));
         const name = control.ariaLabel ?? control.textContent.trim().slice(0, 30);
         return distance > 1 ? `“${name}” moves by ${Math.round(distance)} px` : [];

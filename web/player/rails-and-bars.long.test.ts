@@ -30,7 +30,7 @@ function falseLabels({ tries }: Rail, handle: StripHandle, width: number): strin
     railLabels(stretch, (from, to) => [xOf(from - step / 2), xOf(to + step / 2)]),
   );
   return labels.flatMap(({ text, left, width: room }) => {
-    const [, sign, threshold, result] = /^([✓!✗])? ?(?:from ([^:]+):? ?)?(.*)$/.exec(text);
+    const [, sign, threshold, result] = /^([✓!✗])? ?(?:from ([^:]+):? ?)?(.*)$/.exec(text)!;
     const grade = { '✓': 'well', '!': 'late', '✗': 'harm' }[sign];
     const reach = textWidth(text, 13) / 2;
     const under = tries.filter(({ value }) => Math.abs(xOf(value) - left - room / 2) <= reach);
@@ -51,11 +51,11 @@ describe.each(sampleOf(lessons, 4).map((lesson) => [lesson.id, lesson] as const)
       const reader = await readerOf(lesson, beat, means.simulate)();
       for (let presses = 0; presses < 8 && !reader.status().isDone; presses++) {
         await reader.press({ is: 'showMe' });
-        const { rails, handle } = reader.status().strip;
+        const { rails, handle } = reader.status().strip!;
         const wrong = rails.flatMap((rail) => [200, 560, 1100].flatMap((width) => falseLabels(rail, handle, width)));
         expect.soft(wrong, `#${beat.id}`).toEqual([]);
       }
-      const { rails, handle } = reader.status().strip;
+      const { rails, handle } = reader.status().strip!;
       const steps = Math.floor((handle.max - handle.min) / handle.step) + 1;
       expect(rails.find(({ isChosen }) => isChosen).tries.length, `#${beat.id}`).toBeGreaterThanOrEqual(steps);
     }
@@ -63,7 +63,8 @@ describe.each(sampleOf(lessons, 4).map((lesson) => [lesson.id, lesson] as const)
 
   test('bars stand under that of the unfixed code, and none gives away a fix that hasn’t been tried', async () => {
     const { beats, means, scores } = open(lesson);
-    for (const beat of beats.filter((each) => each.kind === 'remedies' && each.remedies.some(({ wins }) => wins))) {
+    const withRemedies = beats.filter((beat) => beat.kind === 'remedies');
+    for (const beat of withRemedies.filter(({ remedies }) => remedies.some(({ wins }) => wins))) {
       const reader = await readerOf(lesson, beat, means.simulate)();
       const { harm, late, well } = scores.get(beat.script.ghost);
       const counts = reader.status().scoring.baseline.score.parts.map(({ count }) => count);

@@ -13,7 +13,8 @@
 
 <div>
   {#await Promise.all([import('../../player/BeatChart.svelte'), source]) then [{ default: BeatChart }, run]}
-    <BeatChart frame={run.frame(true)} {chart} />
+    {@const frame = run.frame(true)}
+    {#if frame}<BeatChart {frame} {chart} />{/if}
   {:catch}
     <p>The state machine couldn’t be loaded.</p>
   {/await}
