@@ -76,6 +76,7 @@ interface TestScope {
   isTest: boolean;
   /** Set if the test has an ensemble. */
   requests?: RequestForwarder;
+  hasService?: true;
 }
 
 interface InternalFixtures {
@@ -161,6 +162,7 @@ const fixtures: AllFixtures = {
     const service = await openService(text, options, _zooScope.report).catch(
       adviseOnPort('zooServiceOptions', _zooTurn !== undefined),
     );
+    _zooScope.hasService = true;
     let seenStatus: string | undefined;
     const faults = new Set<string>();
     await use({
@@ -240,6 +242,8 @@ async function useAndJudge(
   const { verdict, coverage } = await review();
   const failsTest = hasUnseenFailure({ verdict, coverage }, lastSeen);
   const hasPassed = testInfo.status === 'passed';
+  if (hasPassed && requests.isJudged && !scope.hasService && verdict.faults.length > 0)
+    warn(testInfo, 'The test does not ask for zooService, so its check saw no request. Add it to the test’s fixtures');
   const isInDoubt = coverage === 'doubtful' || (!verdict.holds && notesOn({ claims: verdict.claims }).length > 0);
   if (hasPassed && !failsTest && !lastSeen && isInDoubt)
     warn(testInfo, verdict.why, `“${testInfo.title}” passes, but its check proves nothing. `);

@@ -43,6 +43,7 @@ test.skipIf(process.platform !== 'linux')('replicas are told apart by their proc
 
 test.each([
   ['beside a rival, as undefined', /can't tell whether POST \/charges came from bo.*Zootrope-Client/],
+  ['a fault without the service', /does not ask for zooService, so its check saw no request/],
   ['a test that ends too early', /ended while POST \/charges had no answer/],
   ['a request that no check covers', /after ana had lost \/lock.*add "POST \/charges under \/lock"/],
   ['a write that fails by luck', /ana tried to create \/paid without \/lock, and only NodeExists stopped it/],
