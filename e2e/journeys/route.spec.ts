@@ -80,7 +80,15 @@ test('a link into a skipped beat opens it in its place, and “Continue” stays
   await expect(link(page, 'Continue')).toHaveAttribute('href', './two-holders.html?course=essentials#5');
   await openBeat(page, 'two-holders.html?course=essentials#9');
   await page.goto('');
-  await expect(link(page, 'Continue')).toHaveAttribute('href', './did-it-happen.html?course=essentials');
+  await expect(link(page, 'Continue')).toHaveAttribute('href', './how-retries-work.html?course=essentials');
+  await expect(link(page, 'Continue')).toContainText('5 of 9');
+});
+
+test('a reader who has looked at one lesson still finds the route on the first screen', async ({ page }) => {
+  await openBeat(page, 'retry-storm.html');
+  await page.goto('');
+  await expect(link(page, 'Continue')).toContainText('Retry storm');
+  await expect(page.getByRole('link', { name: 'The essentials', exact: true })).toBeInViewport();
 });
 
 test('the route takes nothing from a reader who has seen a whole story', async ({ page }) => {

@@ -16,10 +16,10 @@ const stops: readonly RouteStop[] = [
   { id: 'dead-holder', skips: ['2'] },
   // The primer has frozen a holder, which answers this lesson's guess.
   { id: 'two-holders', skips: ['1', '14'] },
-  // It comes before its primer, whose first beat answers its guess.
-  { id: 'did-it-happen', skips: ['5', '14'] },
   { id: 'how-retries-work', skips: ['limits'] },
   { id: 'retry-storm', skips: ['5', '17'] },
+  // The primer's first beat answers this lesson's guess.
+  { id: 'did-it-happen', skips: ['1', '14'] },
   // `half-broken` would give away how to break the next lesson's fix.
   { id: 'how-breakers-work', skips: ['half-broken', 'play'] },
   { id: 'circuit-breaker', skips: ['9', '14', '15'] },

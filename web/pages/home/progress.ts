@@ -15,20 +15,35 @@ export function showProgress(): void {
     classList.toggle('current', step.id === place?.story);
   }
   document.getElementById('finished')!.textContent = `${steps.filter(isFinished).length} of ${steps.length} finished`;
-  if (place) offerToContinue(linkTo(place, last?.isOnRoute), cardOf(place.story).querySelector('h4')!.textContent);
-  else if (last?.isOnRoute) offerToContinue(`./${route.closing.id}.html`, route.closing.title);
+  if (last?.isOnRoute) continueRoute(place);
+  else if (place) continuePath(place);
+}
+
+function continueRoute(place: StoryPlace | undefined): void {
+  if (!place) return offerToContinue(`./${route.closing.id}.html`, route.closing.title);
+  const number = route.stops.findIndex(({ id }) => id === place.story) + 1;
+  const lead = `Continue, ${number} of ${route.stops.length}`;
+  offerToContinue(linkTo(place, `?course=${route.id}`), titleOf(place.story), lead);
+}
+
+/** The start button no longer leads to the route, so the link beside it does. */
+function continuePath(place: StoryPlace): void {
+  offerToContinue(linkTo(place), titleOf(place.story));
+  const link = { className: 'quiet link', href: `./course.html#${route.id}`, textContent: route.name };
+  document.querySelector('#continue + a')!.replaceWith(Object.assign(document.createElement('a'), link));
 }
 
 const cardOf = (story: string): Element => document.querySelector(`[data-step="${story}"]`)!;
+const titleOf = (story: string): string => cardOf(story).querySelector('h4')!.textContent;
 
-function linkTo({ story, beat }: StoryPlace, isOnRoute = false): string {
-  return `./${story}.html${isOnRoute ? `?course=${route.id}` : ''}${beat === undefined ? '' : `#${beat}`}`;
+function linkTo({ story, beat }: StoryPlace, query = ''): string {
+  return `./${story}.html${query}${beat === undefined ? '' : `#${beat}`}`;
 }
 
-function offerToContinue(href: string, title: string): void {
+function offerToContinue(href: string, title: string, lead = 'Continue'): void {
   const link = document.querySelector<HTMLAnchorElement>('#continue')!;
   link.href = href;
-  link.querySelector('b')!.textContent = 'Continue';
+  link.querySelector('b')!.textContent = lead;
   link.querySelector('span')!.textContent = title;
 }
 
