@@ -50,7 +50,7 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
   },
   'two-holders': {
     check: 'Each write under a lock carries a fencing token, which storage checks in the same step.',
-    why: 'A holder can freeze after checking its lock, and write after the next holder has. A token doesn’t replace the version check.',
+    why: 'A holder can freeze after checking its lock, and write after the next holder has. Without a version check, reads need the token too.',
   },
   'which-lock': {
     check: 'You know what keeps this lock alive: a clock, a thread or a connection.',

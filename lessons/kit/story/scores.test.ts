@@ -5,11 +5,11 @@ import { scoresIn, scoringOf, showScore } from './scores.ts';
 
 test.each([
   ['50 0 0', 'safe in all 50 runs', 'holds in all 50', ['50 holds']],
-  ['24 0 26', 'harm in 26 of 50 runs', 'fails in 26', ['26 harm', '24 holds']],
+  ['24 0 26', 'harm in 26 of 50 runs', 'fails in 26 of 50', ['26 harm', '24 holds']],
   ['0 0 50', 'harm in all 50 runs', 'fails in all 50', ['50 harm']],
-  ['40 10 0', 'slow in 10 of 50 runs', 'slow in 10', ['10 waits', '40 holds']],
-  ['10 18 22', 'harm in 22 of 50 runs, slow in 18', 'fails in 22', ['22 harm', '18 waits', '10 holds']],
-  ['0 10 40', 'harm in 40 of 50 runs, slow in 10', 'fails in 40', ['40 harm', '10 waits']],
+  ['40 10 0', 'slow in 10 of 50 runs', 'slow in 10 of 50', ['10 waits', '40 holds']],
+  ['10 18 22', 'harm in 22 of 50 runs, slow in 18', 'fails in 22 of 50', ['22 harm', '18 waits', '10 holds']],
+  ['0 10 40', 'harm in 40 of 50 runs, slow in 10', 'fails in 40 of 50', ['40 harm', '10 waits']],
 ])('the row %s reads: %s', (row, ...expected) => {
   const { text, brief, parts } = showScore(scoresIn(`remedy  well  late  harm\r\nfix  ${row}\r\n`).get('fix')!);
   expect([text, brief, parts.map(({ count, mark }) => `${count} ${mark}`)]).toEqual(expected);

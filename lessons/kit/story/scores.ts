@@ -24,11 +24,12 @@ export function showScore(score: RemedyScore, outcomes = defaultOutcomes): Shown
   // Beside a failed run, a count of the good ones would read as a contradiction.
   const worst = grades[0]!;
   const isAll = grades.length === 1;
-  const lead = `${outcomes[worst]} in ${isAll ? 'all' : `${score[worst]} of`} ${runs} runs`;
+  const share = `${isAll ? 'all' : `${score[worst]} of`} ${runs}`;
+  const lead = `${outcomes[worst]} in ${share} runs`;
   const verb = { well: 'holds', late: outcomes.late, harm: 'fails' }[worst];
   return {
     text: worst === 'harm' && score.late > 0 ? `${lead}, ${outcomes.late} in ${score.late}` : lead,
-    brief: `${verb} in ${isAll ? 'all ' : ''}${score[worst]}`,
+    brief: `${verb} in ${share}`,
     parts: grades.map((grade) => ({ count: score[grade], mark: gradeMarks[grade] })),
   };
 }

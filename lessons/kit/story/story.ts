@@ -289,7 +289,7 @@ export interface Remedy extends FixDiff {
 export interface ShownScore {
   /** `harm in 26 of 50 runs`. */
   text: string;
-  /** Beside its bar: `fails in 26`. */
+  /** Beside its bar: `fails in 26 of 50`. */
   brief: string;
   /** The worst comes first. */
   parts: { count: number; mark: string }[];

@@ -146,20 +146,24 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   if (condition === 'dead' && sinceMs === 0) return;
   const hungMs = scene.now.atMs - sinceMs;
   const isTimed = condition === 'hung' && hasPulse && scene.plan.width >= phoneWidth && hungMs >= 1000;
-  const words = isTimed ? `hung for ${Math.floor(hungMs / 1000)} s` : condition;
+  const words = isTimed && !hasCaptionAbove(scene, frame) ? `hung for ${Math.floor(hungMs / 1000)} s` : condition;
   drawTag(scene, words, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));
 }
 
+/** In a story, the room above the top card of a middle column is for its caption. */
+function hasCaptionAbove({ plan, stage }: Scene, { x, y }: Box): boolean {
+  const column = [...plan.frames.values()].filter((other) => other.x === x);
+  return stage.isStory === true && x > 0 && column.length > 1 && column.every((other) => other.y >= y);
+}
+
 /** On the edge or beside the box, where it takes no room from the name and the status. */
-function tagSpot({ plan, stage }: Scene, { x, y, width, height }: Box): TextAnchor {
+function tagSpot(scene: Scene, frame: Box): TextAnchor {
+  const { plan, stage } = scene;
+  const { x, y, width, height } = frame;
   const isAtTop = y < 14;
   if (!plan.isAcross) return [x + 6, isAtTop ? y + height + 5 : y - 5];
   if (x + width > plan.width - 60) return [x - 4, y + 12, 'end'];
-  const column = [...plan.frames.values()].filter((other) => other.x === x);
-  const isStacked = column.some((other) => other.y > y);
-  // In a story, the room above the top card of a column is for its caption.
-  if (stage.isStory && x > 0 && isStacked && column.every((other) => other.y >= y))
-    return [x + width + (plan.width < phoneWidth ? -4 : 4), y + height - 14];
+  if (hasCaptionAbove(scene, frame)) return [x + width - 6, y + height - 14];
   // Beside a narrow middle column, it would read as part of the next box's name.
   if (plan.width < phoneWidth && x > 0 && !isAtTop) return [x + width / 2, y - 6, 'middle'];
   if (plan.width < phoneWidth && x > 0 && stage.isStory) return [x + width / 2, y + height + 4, 'middle'];
