@@ -17,6 +17,7 @@ test(
       return [id, why ?? verdict];
     });
     expect(endings.filter(([, ending]) => ending !== 'holds')).toEqual([
+      ['registration/overlap-replacing', 'nobody finds the service in the end'],
       ['stale-read/changed-after-sync', 'bo acts on version 0 after version 1 was confirmed'],
       ['build-a-lock/looks-once', 'ana still believes it holds the lock when cleo takes it'],
       ['which-lock/redis-slow', 'a report takes a write by an earlier holder after one by a later, with Redis'],

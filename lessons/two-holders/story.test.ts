@@ -48,7 +48,7 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
       'token 1 only once Bo has written with 2',
     ],
     [isUnlocked, 'Ana wrote anyway', 'Ana wasn’t told', 'that the lock is hers: two holders'],
-    [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'gives Ana token 1, and Bo 2'],
+    [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'seen Bo’s 2, so it refuses Ana’s 1'],
     [expiredMs <= nowMs, `Took her lock at ${duration(expiredMs)}`, 'Her session expires, and Bo gets the lock'],
     [isOrderly, 'No harm', 'Still one holder', 'Bo will write next'],
     [
