@@ -71,7 +71,8 @@ test('a drag breaks one fix, and the other faces the same fault', { tag: '@engin
   await page.getByRole('slider', { name: 'Timeline' }).press('End');
   await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
   await expect(handle(page)).toHaveAttribute('aria-valuenow', length);
-  await expect(page.getByRole('group', { name: 'Change the run' }).getByRole('button')).toHaveText([/lost/, /Safe/]);
+  const options = page.getByRole('group', { name: 'Change the run' }).locator('[aria-pressed]');
+  await expect(options).toHaveText([/lost/, /Safe/]);
   expect(trouble).toEqual([]);
 });
 
