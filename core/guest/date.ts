@@ -10,7 +10,7 @@ const nativeParse = Date.parse;
 
 function now(): number {
   const { startedAtMs = simulatedEpochMs, clockAheadMs = 0 } = current.setup;
-  return Math.floor(startedAtMs + clockAheadMs + readClock());
+  return Math.floor(startedAtMs + clockAheadMs + (current.skewMs ?? 0) + readClock());
 }
 
 function parse(text: string): number {

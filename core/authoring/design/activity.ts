@@ -34,9 +34,10 @@ export class Activity {
   }
 
   expectFault(fault: ImmediateFault, fromMs: number): void {
-    if (!('nth' in fault)) this.expect(fromMs + (fault.forMs ?? 0));
+    if (fault.kind === 'skew') this.expect(fromMs);
+    else if (!('nth' in fault)) this.expect(fromMs + (fault.forMs ?? 0));
     else if (fault.who === zookeeperId || fault.other === zookeeperId) this.#delaysMs += this.#recoveryMs;
-    else if (fault.kind === 'delay') this.#delaysMs += fault.forMs;
+    else if ('forMs' in fault) this.#delaysMs += fault.forMs;
   }
 
   /** @returns an instant up to which the run has to go on. It isn't after `nowMs` only if the run is over. */
@@ -84,6 +85,7 @@ function isActivity(record: TraceRecord): boolean {
     case 'session':
       return record.change === 'expired';
     case 'step':
+      if (record.event.type === 'skewed') return true;
       return !isBackground(record.actor) && record.effects.length > 0 && record.event['id'] !== expiryTimer;
     default:
       return isCode(record.actor);

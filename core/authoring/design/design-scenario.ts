@@ -13,8 +13,8 @@ import {
 import { roundToMicros, type Fault } from '../../simulator/scenario/faults.ts';
 import { startCue, usualTickMs, type Scenario, type Schedule } from '../../simulator/scenario/scenario.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { TraceRecord } from '../../trace/record.ts';
-import { codeEffects } from './code-effects.ts';
+import type { SendRecord, TraceRecord } from '../../trace/record.ts';
+import { codeEffects, isCode } from './code-effects.ts';
 import type { DesignRun } from './design.ts';
 import { mistakeOf } from './mistake-of.ts';
 
@@ -88,6 +88,13 @@ export function faultSchedule(
   fault: Exclude<ImmediateFault, { nth: number }>,
   fromMs: number,
 ): Schedule {
+  if (fault.kind === 'skew') {
+    const event = { type: 'skewed', byMs: fault.byMs };
+    return {
+      script: [{ atMs: roundToMicros(fromMs), to: codeAddress(fault.who), event, isForHost: true }],
+      faults: [],
+    };
+  }
   const { who, forMs, label } = fault;
   const common = { fromMs: roundToMicros(fromMs), forMs, label };
   // After a long pause, the real client doubts its session before any other code runs.
@@ -101,6 +108,13 @@ export function faultSchedule(
     faults: [injected],
     heals: forMs === undefined ? [] : [{ atMs: fromMs + forMs, fault: injected }],
   };
+}
+
+/** Tells the caller that a message of its call was lost at `lostMs`. A ZooKeeper client finds that out by itself. */
+export function resetSchedule({ actor, to, message }: SendRecord, lostMs: number): Schedule {
+  const event = { type: 'refused', call: message['call'], isReset: true };
+  const cue = { atMs: roundToMicros(lostMs + latencyMs), to: message.type === 'invoke' ? actor : to, event };
+  return { script: isCode(to) ? [cue] : [], faults: [] };
 }
 
 /** @param excess what the run's budget says of this record. @returns why the run has to stop here, if it does. */

@@ -18,10 +18,16 @@ function callOf(plan: DesignPlan, each: Disturbance): string {
       const count = plan.starts.slice(0, each.start + 1).filter((start) => start.who === who).length;
       return `fault.startAt(${name(who)}, ${timeLiteral(each.atMs)}${nth(count)})`;
     }
+    case 'skew': {
+      const call = `fault.skew(${name(each.who)}, ${timeLiteral(Math.abs(each.byMs)).replace("'", each.byMs < 0 ? "'-" : "'")})`;
+      return each.atMs === 0 ? call : at(each.atMs, call);
+    }
     case 'drop':
-      return `fault.drop(${name(each.who)}, ${name(each.other)}${nth(each.nth)})`;
+    case 'fail':
+      return `fault.${each.kind}(${name(each.who)}, ${name(each.other)}${nth(each.nth)})`;
     case 'delay':
-      return `fault.delay(${name(each.who)}, ${name(each.other)}, ${timeLiteral(each.forMs)}${nth(each.nth)})`;
+    case 'duplicate':
+      return `fault.${each.kind}(${name(each.who)}, ${name(each.other)}, ${timeLiteral(each.forMs)}${nth(each.nth)})`;
     case 'kill':
       return at(
         each.atMs,

@@ -5,7 +5,7 @@ import { preludeMs, type DesignPlan, type Disturbance } from '../../machines/pro
 import { roundToMicros } from '../../simulator/scenario/faults.ts';
 import type { Scenario } from '../../simulator/scenario/scenario.ts';
 import { OpenRun } from '../../simulator/sim/open-run.ts';
-import type { TraceRecord } from '../../trace/record.ts';
+import type { LostRecord, SendRecord, TraceRecord } from '../../trace/record.ts';
 import { Activity } from './activity.ts';
 import {
   declaredFaults,
@@ -14,6 +14,7 @@ import {
   faultsRequestedIn,
   lengthOf,
   type RequestedFault,
+  resetSchedule,
   scenarioOf,
 } from './design-scenario.ts';
 import type { UnjudgedDesignRun } from './design.ts';
@@ -39,7 +40,7 @@ export function simulateDesign(
 /** It is the simulator's sink, since a message fault has to be in place before the same step sends anything. */
 class Simulation {
   readonly #records: TraceRecord[] = [];
-  readonly #messageFaults: { line: number; hasHit: () => boolean }[] = [];
+  readonly #messageFaults: (RequestedFault & { hit: () => number | undefined })[] = [];
   readonly #spend: ReturnType<typeof runBudget>;
   readonly #activity: Activity;
   readonly #run: OpenRun;
@@ -65,15 +66,28 @@ class Simulation {
     this.#activity.note(record);
     this.#failure ??= failureIn(record, this.#spend(record));
     for (const requested of faultsRequestedIn(record)) this.inject(requested);
+    if (record.kind === 'lost') this.#resetFailedCall(record);
   }
 
   inject({ fault, fromMs, line }: RequestedFault): void {
     if (!this.#injectsFaults) return;
     this.#activity.expectFault(fault, fromMs);
     if (!('nth' in fault)) return this.#run.add(faultSchedule(this.#plan, fault, fromMs));
-    const delayMs = fault.kind === 'delay' ? fault.forMs : undefined;
-    const hasHit = this.#run.addMessageFault({ from: fault.who, to: fault.other, fromMs, nth: fault.nth, delayMs });
-    if (line !== undefined) this.#messageFaults.push({ line, hasHit });
+    const { kind, who: from, other: to, nth } = fault;
+    const delayMs = 'forMs' in fault ? fault.forMs : undefined;
+    const hit = this.#run.addMessageFault({ from, to, fromMs, nth, delayMs, isCopy: kind === 'duplicate' });
+    this.#messageFaults.push({ fault, fromMs, line, hit });
+  }
+
+  #resetFailedCall({ cause, atMs }: LostRecord): void {
+    if (this.#messageFaults.some(({ fault, hit }) => fault.kind === 'fail' && hit() === cause))
+      this.#run.add(resetSchedule(this.#records[cause!] as SendRecord, atMs));
+  }
+
+  /** @returns the lines whose message faults have hit nothing. */
+  #unusedFaults(): number[] {
+    const used = new Set(this.#messageFaults.filter(({ hit }) => hit() !== undefined).map(({ line }) => line));
+    return [...new Set(this.#messageFaults.flatMap(({ line }) => line ?? []))].filter((line) => !used.has(line));
   }
 
   runFor(lengthMs: number | undefined): UnjudgedDesignRun {
@@ -83,8 +97,7 @@ class Simulation {
     const failure = this.#failure;
     const isTimed = lengthMs !== undefined && !failure;
     const lastSeq = isTimed ? records.length - 1 : this.#activity.lastSeq;
-    const hit = new Set(this.#messageFaults.filter(({ hasHit }) => hasHit()).map(({ line }) => line));
-    const unusedFaults = [...new Set(this.#messageFaults.map(({ line }) => line))].filter((line) => !hit.has(line));
+    const unusedFaults = this.#unusedFaults();
     // Looks beyond the end, to see whether anything was left to happen.
     if (isTimed) this.#settle(lastSeq);
     const isCutShort = isTimed && (this.#activity.lastSeq > lastSeq || this.#failure !== undefined);

@@ -1,8 +1,13 @@
 /** Calls between participants: a request and its reply. */
 
-import { codeAddress, type DesignMessage, type DesignScope } from '../../machines/program/design-protocol.ts';
+import {
+  codeAddress,
+  resetMessage,
+  type DesignMessage,
+  type DesignScope,
+} from '../../machines/program/design-protocol.ts';
 import type { ProgramEvent } from '../../machines/program/protocol.ts';
-import { crash } from '../errors.ts';
+import { crash, namedError } from '../errors.ts';
 import { validCallback } from './arguments.ts';
 import { labelOf } from './labels.ts';
 import { packMessage, unpack } from './pack.ts';
@@ -25,7 +30,10 @@ export function sendCall(to: string, method: string, given: unknown[], label: st
   const message: CallRequest = { type: 'invoke', call, method, json: packMessage(given), label, scope, line };
   let describeReply: AuthorFunction | undefined;
   emitEffect({ type: 'post', to: codeAddress(to), message });
-  const reply = new Promise<ProgramEvent>((resolve) => expectEvent(call, resolve)).then(({ type, json }) => {
+  const reply = new Promise<ProgramEvent>((resolve) => expectEvent(call, resolve)).then(({ type, json, isReset }) => {
+    // Nobody waits for an event, so it is only lost.
+    if (isReset && message.isEvent) return;
+    if (isReset) throw drawn(namedError('ConnectionError', resetMessage));
     const value = unpack(json as string);
     if (type === 'refused') throw drawn(value);
     if (describeReply) mark({ is: 'replyLabel', call, text: labelOf(describeReply(value) ?? '') });

@@ -112,6 +112,8 @@ export interface TimedMessageFault {
   nth: number;
   /** Without it, the message is dropped. */
   delayMs?: number | undefined;
+  /** The delay is that of a copy, and the message itself is unharmed. */
+  isCopy?: boolean;
 }
 
 /** Faults that only a sentence names. Each is made of one or more `Fault`s. */

@@ -67,6 +67,8 @@ export interface Cue {
   atMs: number;
   to: string;
   event: Typed;
+  /** It concerns the computer, so it arrives even if the process is paused or dead, and before the other cues of its instant. */
+  isForHost?: boolean;
 }
 
 export interface NetworkSettings {

@@ -8,13 +8,19 @@ export class UnsentMessage extends RangeError {
   override name = 'UnsentMessage';
 }
 
+interface CountedFault extends TimedMessageFault {
+  seen: number;
+  /** The `seq` of its message's send record. */
+  hit?: number;
+}
+
 export function messageFaults(faults: readonly MessageFault[], timed: readonly TimedMessageFault[] = []) {
   const pending = new Map(faults.map((fault) => [fault.message, fault]));
   /** A message that waits in a partition for good has been sent, but its fault stays pending. */
   const sent = new Set<MessageName>();
   const nameOf = messageNames();
   const areNamed = faults.some(({ message }) => typeof message === 'string');
-  const counted = timed.map((fault) => ({ ...fault, seen: 0 }));
+  const counted: CountedFault[] = timed.map((fault) => ({ ...fault, seen: 0 }));
 
   /** The delays of one message add up, and a drop wins over them. */
   function add(message: number, delayMs = Infinity): void {
@@ -25,17 +31,19 @@ export function messageFaults(faults: readonly MessageFault[], timed: readonly T
   }
 
   return {
-    /** @returns a function that tells whether its message has been sent. */
-    addTimed(fault: TimedMessageFault): () => boolean {
-      const added = { ...fault, seen: 0 };
+    /** @returns a function that gives the `seq` of its message, once that has been sent. */
+    addTimed(fault: TimedMessageFault): () => number | undefined {
+      const added: CountedFault = { ...fault, seen: 0 };
       counted.push(added);
-      return () => added.seen >= added.nth;
+      return () => added.hit;
     },
     /** Must be called for every message before `arrivalsMs`. */
     sent(message: number, record: Pick<SendRecord, 'atMs' | 'actor' | 'to' | 'message'>): void {
       for (const fault of counted) {
         const isBetween = participantOf(record.actor) === fault.from && participantOf(record.to) === fault.to;
-        if (isBetween && record.atMs >= fault.fromMs && ++fault.seen === fault.nth) add(message, fault.delayMs);
+        if (!isBetween || record.atMs < fault.fromMs || ++fault.seen !== fault.nth) continue;
+        fault.hit = message;
+        if (!fault.isCopy) add(message, fault.delayMs);
       }
       if (pending.size === 0) return;
       const name = areNamed ? nameOf(record) : message;
@@ -55,6 +63,9 @@ export function messageFaults(faults: readonly MessageFault[], timed: readonly T
       if (fault?.type === 'delay') return [arrivesMs + fault.byMs];
       return fault ? [arrivesMs, 2 * arrivesMs - nowMs] : [arrivesMs];
     },
+    /** @returns how long after the message each of its copies arrives. */
+    copyDelaysMs: (message: number): number[] =>
+      counted.filter(({ isCopy, hit }) => isCopy && hit === message).map(({ delayMs = 0 }) => delayMs),
     /** @throws {UnsentMessage} */
     assertAllApplied(): void {
       const unmet = [...pending.keys()].find((message) => !sent.has(message));

@@ -8,7 +8,7 @@ import { sooner, toUs } from './time.ts';
 import { SimWorld } from './world.ts';
 
 /** At one instant cues come first, then faults, then heals, and then what the run scheduled itself, which counts from 0. */
-const [cueOrder, faultOrder, healOrder] = [-3e8, -2e8, -1e8];
+const [hostOrder, cueOrder, faultOrder, healOrder] = [-4e8, -3e8, -2e8, -1e8];
 
 /** A simulated run that advances on request. What is added on the way has the same effect as if the scenario had had it. */
 export class OpenRun {
@@ -42,15 +42,18 @@ export class OpenRun {
     this.#schedule(schedule);
   }
 
-  /** It counts the messages that are sent from now on. @returns a function that tells whether it has hit one. */
-  addMessageFault(fault: TimedMessageFault): () => boolean {
+  /** It counts the messages that are sent from now on. @returns a function that gives the `seq` of the one that it has hit. */
+  addMessageFault(fault: TimedMessageFault): () => number | undefined {
     return this.#world.messageFaults.addTimed(fault);
   }
 
   #schedule({ script, faults, heals = [] }: Schedule): void {
     const schedule = (atMs: number, order: number, event: Parameters<SimWorld['schedule']>[1]) =>
       this.#world.events.add(toUs(atMs), event, order + this.#added++);
-    for (const { atMs, to, event } of script) schedule(atMs, cueOrder, { type: 'event', to, event, cause: null });
+    for (const { atMs, to, event, isForHost } of script) {
+      if (isForHost) schedule(atMs, hostOrder, { type: 'hostEvent', to, event });
+      else schedule(atMs, cueOrder, { type: 'event', to, event, cause: null });
+    }
     for (const fault of faults) {
       schedule(fault.fromMs, faultOrder, { type: 'fault', change: 'begins', fault });
       if (fault.toMs !== undefined) schedule(fault.toMs, faultOrder, { type: 'fault', change: 'ends', fault });

@@ -22,7 +22,9 @@ type SimEvent =
   | WireEvent
   | PeerEvent
   | { type: 'event'; to: string; event: Typed; cause: number | null }
-  | { type: 'delivery'; from: string; to: string; message: Typed; cause: number };
+  | { type: 'hostEvent'; to: string; event: Typed }
+  /** A copy is sent anew, so it also reaches a process that has restarted since the original. */
+  | { type: 'delivery'; from: string; to: string; message: Typed; cause: number; isCopy?: boolean };
 
 export interface FaultChange {
   type: 'fault';
@@ -105,9 +107,11 @@ export class SimWorld implements LinkHost {
       case 'event':
         if (this.successors.misses(event.to, event.cause)) return;
         return this.deliver(event.to, event.event, event.cause);
+      case 'hostEvent':
+        return this.deliver(event.to, event.event, null);
       case 'delivery': {
-        const { from, to, message, cause } = event;
-        if (this.successors.misses(to, cause))
+        const { from, to, message, cause, isCopy } = event;
+        if (this.successors.misses(to, isCopy ? null : cause))
           return void this.record({ atMs: this.nowMs, actor: to, kind: 'lost', cause: null, why: 'closed' }, cause);
         const arrival = this.record({ atMs: this.nowMs, actor: to, kind: 'arrive', cause: null, from }, cause);
         return this.deliver(to, Object.assign({}, message, { from }), arrival);
@@ -148,7 +152,10 @@ export class SimWorld implements LinkHost {
     const atMs = this.nowMs;
     const arrivalsMs = this.messageFaults.arrivalsMs(cause, atMs, this.network.pathBetween(from, to)(atMs));
     for (const arrivesMs of arrivalsMs) this.schedule(arrivesMs, { type: 'delivery', from, to, message, cause });
-    if (arrivalsMs.length === 0) this.record({ atMs, actor: to, kind: 'lost', cause: null, why: 'loss' }, cause);
+    if (arrivalsMs.length === 0)
+      return void this.record({ atMs, actor: to, kind: 'lost', cause: null, why: 'loss' }, cause);
+    for (const delayMs of this.messageFaults.copyDelaysMs(cause))
+      this.schedule(arrivalsMs[0]! + delayMs, { type: 'delivery', from, to, message, cause, isCopy: true });
   }
 }
 
@@ -169,6 +176,7 @@ function processOf(event: SimEvent): string | undefined {
     case 'ended':
       return participantOf(event.connection[event.end]);
     case 'dialled':
+    case 'hostEvent':
       return undefined;
   }
 }

@@ -40,15 +40,32 @@ function describe(run: DesignRun, disturbance: Disturbance): string | undefined 
     return `${nameIn(plan, who)} starts at ${instant(disturbance.atMs)} instead of ${instant(atMs)}`;
   }
   if (disturbance.kind === 'drop') return `${describeMessage(run, disturbance)} is lost`;
-  const length = exactDuration(disturbance.forMs!);
-  if (disturbance.kind === 'delay') return `${describeMessage(run, disturbance)} is ${length} late`;
+  if (disturbance.kind === 'fail') return `${describeMessage(run, disturbance)} is lost${whoIsTold(run, disturbance)}`;
+  if ('nth' in disturbance) {
+    const length = exactDuration(disturbance.forMs);
+    const fate = disturbance.kind === 'delay' ? `is ${length} late` : `arrives again ${length} later`;
+    return `${describeMessage(run, disturbance)} ${fate}`;
+  }
   const who = nameIn(plan, disturbance.who);
   const when = instant(disturbance.atMs);
+  if (disturbance.kind === 'skew') {
+    const { atMs, byMs } = disturbance;
+    const by = exactDuration(Math.abs(byMs));
+    if (atMs === 0) return `${who}’s clock is ${by} ${byMs < 0 ? 'behind' : 'ahead'}`;
+    return `${who}’s clock jumps ${by} ${byMs < 0 ? 'back' : 'ahead'} at ${when}`;
+  }
+  if (disturbance.kind === 'kill' && disturbance.forMs === undefined) return `${who} crashes for good at ${when}`;
+  const length = exactDuration(disturbance.forMs!);
   if (disturbance.kind === 'partition')
     return `${who} is cut off from ${nameIn(plan, disturbance.other)} at ${when} for ${length}`;
   return disturbance.kind === 'pause'
     ? `${who} freezes at ${when} for ${length}`
     : `${who} crashes at ${when} and restarts ${length} later`;
+}
+
+/** Nobody waits for an event, so nothing throws if it fails. */
+function whoIsTold({ records }: DesignRun, { who, other, nth }: NthMessage): string {
+  return sendsBetween(records, who, other)[nth - 1]?.message['isEvent'] ? '' : ', so the call throws';
 }
 
 function describeMessage({ plan, records }: DesignRun, { who, other, nth }: NthMessage): string {

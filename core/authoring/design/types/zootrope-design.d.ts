@@ -193,6 +193,12 @@ declare namespace ZootropeDesign {
     drop(from: Who, to: Who, options?: NthOptions): Promise<void>;
     /** Delays the next message, or the `nth`. */
     delay(from: Who, to: Who, time: Time, options?: NthOptions): Promise<void>;
+    /** Loses the next message, or the `nth`, and its call throws: before its effect for a request, after it for a reply. */
+    fail(from: Who, to: Who, options?: NthOptions): Promise<void>;
+    /** A copy of the next message, or the `nth`, arrives this much later: by default, 1 ms. */
+    duplicate(from: Who, to: Who, time?: Time, options?: NthOptions): Promise<void>;
+    /** Sets a participant's `Date` ahead, or back with `'-2s'`. A store's TTLs move with it, and timers don't. */
+    skew(who: Who, time: Time): Promise<void>;
     /** Moves the first `at` of a participant, or the `nth`. */
     startAt(who: Who, time: Time, options?: NthOptions): void;
   }
