@@ -1,17 +1,19 @@
 /** Calls between participants: their arrows, the work between request and reply, and timeouts. */
 import { groupBy } from '../../../collections/group-by.ts';
 import type { Instant } from '../../../pictures/frame/stage/track.ts';
-import { type DesignMessage, narrator } from '../../../machines/program/design-protocol.ts';
+import { type DesignMessage, narrator, resetMessage } from '../../../machines/program/design-protocol.ts';
 import { type DiagramDraft, type DraftBar, type DraftRow, noteAt } from './draft.ts';
 import { durationText } from './duration.ts';
 import type { FaultDraft } from './faults.ts';
-import { arrowsOf, isTargeted, type Journey, journeyOf, sameInstantMs } from './journey.ts';
+import { arrowsOf, duplicatesOf, isTargeted, type Journey, journeyOf, sameInstantMs } from './journey.ts';
 import type { RetryDraft } from './retries.ts';
-import { type DiagramSource, earliest, searchBy } from './source.ts';
+import { type DiagramSource, earliest, pointOf, searchBy } from './source.ts';
 
 export interface DesignCall {
   request: Journey & { message: DesignMessage & { type: 'invoke' } };
   reply?: Journey & { message: Exclude<DesignMessage, { type: 'invoke' }> };
+  /** The further arrivals of its reply. */
+  duplicateReplies?: Journey[];
   /** When its caller stopped waiting. */
   abandoned: Instant | undefined;
   /** Its reply; without one, when its receiver crashed or its caller gave up. */
@@ -22,19 +24,24 @@ export function callsOf(source: DiagramSource, faults: FaultDraft, retries: Retr
   const posts = new Map(source.effects('post').map((post) => [`${Math.floor(post.seq)} ${post.message.call}`, post]));
   const timeouts = searchBy(source.marks('timedOut'), ({ who, id }) => `${who} ${id}`);
   const calls: DesignCall[] = [];
-  const byId = new Map<string, DesignCall>();
+  const byId = new Map<string, DesignCall[]>();
   for (const send of source.records) {
     const post = send.kind === 'send' && posts.get(`${send.cause!} ${String(send.message['call'])}`);
     if (!post) continue;
     const { message, who, atMs, seq, line } = post;
-    const call = byId.get(message.call);
+    const call = byId.get(message.call)?.find((each) => isServing(faults, each, seq));
     if (message.type === 'invoke') {
       const request = { message, ...journeyOf(source, faults, send, { who, atMs, seq, line, scope: message.scope }) };
       const timedOut = (message.scope.timeouts ?? []).map((id) => timeouts.after(`${who} ${id}`, seq));
       const abandoned = earliest([...timedOut, retries.timeoutOf(request.sent)]);
-      const crash = request.handled && faults.crashAfter(request.due.who, request.handled.seq);
-      calls.push({ request, abandoned, end: earliest([abandoned, crash]) });
-      byId.set(message.call, calls.at(-1)!);
+      const duplicates = duplicatesOf(source, send, request.sent).map((journey) => ({ message, ...journey }));
+      const served = [request, ...duplicates].map((each) => ({
+        request: each,
+        abandoned: each === request ? abandoned : undefined,
+        end: earliest([each === request ? abandoned : undefined, crashDuring(faults, each)]),
+      }));
+      calls.push(...served);
+      byId.set(message.call, served);
     } else if (call) {
       // A reply belongs to its caller's task. A store's commands have no line of their own.
       const { scope, line: callersLine } = call.request.sent;
@@ -42,10 +49,19 @@ export function callsOf(source: DiagramSource, faults: FaultDraft, retries: Retr
         message,
         ...journeyOf(source, faults, send, { who, atMs, seq, line: line || callersLine, scope }),
       };
+      call.duplicateReplies = duplicatesOf(source, send, call.reply.sent);
       call.end = post;
     }
   }
   return calls.filter(({ request }) => request.sent.who !== narrator);
+}
+
+const crashDuring = (faults: FaultDraft, { due, handled }: Journey): Instant | undefined =>
+  handled && faults.crashAfter(due.who, handled.seq);
+
+/** A duplicate has the id of its original, so a reply goes to the first of them that is still being served. */
+function isServing(faults: FaultDraft, { request, reply }: DesignCall, seq: number): boolean {
+  return !reply && request.handled !== undefined && seq < (crashDuring(faults, request)?.seq ?? Infinity);
 }
 
 export function readCalls(source: DiagramSource, calls: readonly DesignCall[]): DiagramDraft {
@@ -59,17 +75,36 @@ export function readCalls(source: DiagramSource, calls: readonly DesignCall[]): 
     const isHidden = rows.every((row) => row.isHidden);
     return rows.map((row) => ({ ...row, isHidden, call: request.message.call }));
   });
-  return { rows: [...arrows, ...timeoutNotes(source, calls)], bars: calls.flatMap(workOf) };
+  return {
+    rows: [...arrows, ...timeoutNotes(source, calls), ...resetNotes(source, calls)],
+    bars: calls.flatMap(workOf),
+  };
 }
 
-function replyArrows({ request, reply, abandoned }: DesignCall, ownLabel: string | undefined): DraftRow[] {
+function replyArrows(
+  { request, reply, duplicateReplies = [], abandoned }: DesignCall,
+  ownLabel: string | undefined,
+): DraftRow[] {
   if (!reply) return [];
   const { message, handled, fate } = reply;
   const label = ownLabel ?? message.label;
-  if (!label && !isTargeted(reply) && (fate !== 'cutOff' || request.message.isEvent)) return [];
+  const isNews = [reply, ...duplicateReplies].some(isTargeted) || (fate === 'cutOff' && !request.message.isEvent);
+  if (!label && !isNews) return [];
   const isTooLate = abandoned !== undefined && handled !== undefined && abandoned.seq < handled.seq;
   const look = message.type === 'refused' || message.isRefusal ? 'error' : 'neutral';
-  return arrowsOf(reply, { text: label || 'done', look, isReply: true, isTooLate });
+  const words = { text: label || 'done', look, isReply: true, isTooLate } as const;
+  return [reply, ...duplicateReplies].flatMap((journey) => arrowsOf(journey, words));
+}
+
+/** After `fault.fail`, a call throws in its caller, unless that has stopped waiting or has crashed. */
+function resetNotes({ steps }: DiagramSource, calls: readonly DesignCall[]): DraftRow[] {
+  const resets = steps('code').filter(({ event, effects }) => event['isReset'] && effects.length > 0);
+  return resets.flatMap((step) => {
+    const { request, abandoned } = calls.find((each) => each.request.message.call === step.event['call'])!;
+    if (request.message.isEvent || (abandoned && abandoned.seq < step.seq)) return [];
+    const point = { ...request.sent, ...pointOf(step) };
+    return { ...noteAt(point, 'risk', `The call throws: ${resetMessage}`), isHidden: false };
+  });
 }
 
 function workOf({ request: { sent, handled }, end }: DesignCall): DraftBar[] {

@@ -1,4 +1,4 @@
-/** Freezes, crashes and partitions: a band on the lifeline, with a note at each end. */
+/** Freezes, crashes and partitions: a band on the lifeline, with a note at each end. A clock's jump is only a note. */
 import type { Instant } from '../../../pictures/frame/stage/track.ts';
 import {
   type Disturbance,
@@ -11,7 +11,7 @@ import { numberOf, textOf } from '../../../trace/fields.ts';
 import type { FaultRecord } from '../../../trace/record.ts';
 import { arrowAt, type DiagramDraft, type DraftRow, joinDrafts, landmark, noteAt } from './draft.ts';
 import { durationText } from './duration.ts';
-import { type DiagramSource, type RunPoint, searchBy } from './source.ts';
+import { type DiagramSource, pointOf, type RunPoint, searchBy } from './source.ts';
 
 type SpellKind = keyof typeof faultWords;
 
@@ -41,7 +41,10 @@ export function readFaults(source: DiagramSource): FaultDraft {
     spell.line = (source.plan.disturbances.find(isIt) ?? marks.before(keyOf(spell), spell.seq))?.line;
   }
   return {
-    ...joinDrafts([{ rows: attacksOf(source) }, ...spells.map((spell) => draftOf(source, spell))]),
+    ...joinDrafts([
+      { rows: [...attacksOf(source), ...skewsOf(source)] },
+      ...spells.map((spell) => draftOf(source, spell)),
+    ]),
     isUnder(kind, seq, who, other) {
       const spell = search.before(keyOf({ kind, who, other }), seq);
       return spell !== undefined && seq < (spell.to?.seq ?? Infinity);
@@ -102,6 +105,26 @@ function beginningOf({ nameOf, plan }: DiagramSource, { kind, other, label, forM
   if (kind === 'kill') return (label ?? begins) + (length && `: down${length}`);
   const rest = (other ? ` from ${nameOf(other)}` : '') + length;
   return (label ? `${label}: ${begins.toLowerCase()}` : begins) + rest;
+}
+
+function skewsOf({ steps, marks, plan }: DiagramSource): DraftRow[] {
+  const requests = searchBy(marks('fault'), ({ fault }) => keyOf(fault));
+  return steps('code')
+    .filter(({ event }) => event.type === 'skewed')
+    .map((step) => {
+      const point = pointOf(step);
+      const byMs = step.event['byMs'] as number;
+      const request = requests.before(keyOf({ kind: 'skew', who: point.who }), step.seq);
+      const declared = plan.disturbances.find(
+        (each) => each.kind === 'skew' && each.who === point.who && each.byMs === byMs,
+      );
+      const by = durationText(Math.abs(byMs));
+      const text =
+        step.atMs === preludeMs
+          ? `Its clock is ${by} ${byMs < 0 ? 'behind' : 'ahead'}`
+          : `Its clock jumps ${by} ${byMs < 0 ? 'back' : 'ahead'}`;
+      return landmark(noteAt({ ...point, line: (request ?? declared)?.line }, 'fault', text));
+    });
 }
 
 const attacks: Partial<Record<ImmediateFault['kind'], string>> = { kill: 'kills', pause: 'freezes' };

@@ -2,7 +2,7 @@
 import { bisect } from '../../../collections/bisect.ts';
 import { latencyMs, preludeMs, zookeeperId } from '../../../machines/program/design-protocol.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
-import type { SendRecord, TraceRecord } from '../../../trace/record.ts';
+import type { ArriveRecord, LostRecord, SendRecord, TraceRecord } from '../../../trace/record.ts';
 import { arrowAt, type ArrowFields, type DraftRow } from './draft.ts';
 import { durationText } from './duration.ts';
 import type { FaultDraft } from './faults.ts';
@@ -15,7 +15,7 @@ export interface Journey {
   /** The step that handles it, if any does. */
   handled: RunPoint | undefined;
   /** `frozen` and `dead` describe the receiver. `inFlight` means that the run ends first. */
-  fate: 'prompt' | 'dropped' | 'delayed' | 'cutOff' | 'frozen' | 'dead' | 'inFlight';
+  fate: 'prompt' | 'dropped' | 'delayed' | 'cutOff' | 'frozen' | 'dead' | 'inFlight' | 'duplicate';
 }
 
 /** Times are rounded, so they are compared with this tolerance. */
@@ -30,16 +30,14 @@ export function journeyOf(source: DiagramSource, faults: FaultDraft, send: SendR
   const { records, endings, endMs, real } = source;
   const { isUnder } = faults;
   const who = participantOf(send.to);
-  const ending = endings.get(send.seq);
+  const ending = endings.get(send.seq)?.[0];
   if (real && who === zookeeperId && !ending && !real.delayed.includes(send.seq))
     return unseenJourney(source, faults, send, sent);
   const dueMs = send.atMs + latencyMs;
   const isOnTime =
     ending !== undefined && (real ? !wasHeldUp(source, faults, send, ending.seq) : ending.atMs < dueMs + sameInstantMs);
   const due = { who, atMs: dueMs, seq: isOnTime ? ending.seq : bisect(records, ({ atMs }) => atMs > dueMs) - 0.001 };
-  const next = ending && records[ending.seq + 1];
-  const handled =
-    ending?.kind === 'arrive' ? pointOf(next?.kind === 'step' && next.cause === ending.seq ? next : ending) : undefined;
+  const handled = ending && handlingOf(source, ending);
   const fateOf = (): Journey['fate'] => {
     if (handled && isOnTime) return 'prompt';
     if (ending?.kind === 'lost' && ending.why === 'loss') return 'dropped';
@@ -50,6 +48,23 @@ export function journeyOf(source: DiagramSource, faults: FaultDraft, send: SendR
     return !ending && dueMs >= endMs + preludeMs ? 'inFlight' : 'delayed';
   };
   return { sent, due, handled, fate: fateOf() };
+}
+
+/** @returns what becomes of the copies that `fault.duplicate` makes of a message. */
+export function duplicatesOf(source: DiagramSource, send: SendRecord, sent: RunPoint): Journey[] {
+  const copies = source.endings.get(send.seq)?.slice(1) ?? [];
+  return copies.map((ending) => ({
+    sent,
+    due: pointOf(ending),
+    handled: handlingOf(source, ending),
+    fate: 'duplicate',
+  }));
+}
+
+function handlingOf({ records }: DiagramSource, ending: ArriveRecord | LostRecord): RunPoint | undefined {
+  if (ending.kind === 'lost') return undefined;
+  const next = records[ending.seq + 1];
+  return pointOf(next?.kind === 'step' && next.cause === ending.seq ? next : ending);
 }
 
 /** Real latency varies, so only a fault makes a message late. */
@@ -88,7 +103,7 @@ function unseenJourney({ records }: DiagramSource, { isUnder }: FaultDraft, send
 
 /** Whether a fault was aimed at this very message. Nothing else in the picture would show that fault. */
 export function isTargeted({ fate }: Journey): boolean {
-  return fate === 'dropped' || fate === 'delayed';
+  return fate === 'dropped' || fate === 'delayed' || fate === 'duplicate';
 }
 
 interface ArrowWords extends Pick<ArrowFields, 'text' | 'look' | 'isReply'> {
@@ -106,6 +121,10 @@ export function arrowsOf(journey: Journey, { text, look, isReply, expectsAnswer,
     return draft;
   };
   if (fate === 'prompt') return [arrow([sent, handled!], isTooLate ? 'too late' : '')];
+  if (fate === 'duplicate') {
+    const arrival = { ...(handled ?? due), line: sent.line, scope: sent.scope };
+    return [arrow([arrival], !handled ? 'duplicate, never read' : isReply ? 'duplicate, ignored' : 'duplicate')];
+  }
   if (handled) {
     const late = `${durationText(handled.atMs - due.atMs)} late`;
     const arrival = { ...handled, line: sent.line, scope: sent.scope };

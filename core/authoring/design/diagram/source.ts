@@ -22,8 +22,8 @@ export interface DiagramSource extends DesignRun {
   marks<Kind extends DesignMark['is']>(kind: Kind): MarkAt<Kind>[];
   /** @param machine as in an address, without its number: `retry`. */
   steps(machine: string): StepRecord[];
-  /** By the `seq` of a send. */
-  endings: ReadonlyMap<number | null, ArriveRecord | LostRecord>;
+  /** By the `seq` of a send. The first is that of the message, and any others are those of its duplicates. */
+  endings: ReadonlyMap<number | null, (ArriveRecord | LostRecord)[]>;
   nameOf(id: string): string;
 }
 
@@ -44,7 +44,7 @@ export function diagramSource(run: DesignRun): DiagramSource {
     effects,
     marks: <Kind extends DesignMark['is']>(kind: Kind) => (marks.get(kind) ?? []) as MarkAt<Kind>[],
     steps: (machine) => steps.get(machine) ?? [],
-    endings: new Map(endings.map((record) => [record.cause, record])),
+    endings: groupBy(endings, ({ cause }) => cause),
     nameOf: (id) => run.plan.columns.find((column) => column.id === id)?.name ?? id,
   };
 }
