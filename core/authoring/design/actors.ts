@@ -4,6 +4,7 @@ import { isForCode, programSession, spawnedRecipe } from '../../simulator/cast/p
 import type { Actor, Actors, SpawnedActor } from '../../kernel/actor.ts';
 import { breakerMachine } from '../../machines/breaker/breaker.ts';
 import { breakerCorrected, type BreakerRules } from '../../machines/breaker/rules.ts';
+import { epsilonMs } from '../../machines/plan.ts';
 import {
   codeAddress,
   narrator,
@@ -15,6 +16,7 @@ import {
   type ParticipantEffect,
 } from '../../machines/program/design-protocol.ts';
 import { participantDisk, participantMachine, type ParticipantInput } from '../../machines/program/participant.ts';
+import type { Backoff } from '../../machines/retry/backoff.ts';
 import type { RetryPolicy } from '../../machines/retry/policy.ts';
 import { retryMachine } from '../../machines/retry/retry.ts';
 import type { Typed } from '../../trace/record.ts';
@@ -61,13 +63,34 @@ function spawned(name: string, effect: SpawnEffect): Record<string, SpawnedActor
     const session = programSession(name, code, { timeoutMs: effect.sessionMs, servers: 1 }, true)[address]!;
     return { [address]: { ...session, subscriptions: { [code]: ['submit', 'close'] } } };
   }
-  const policy =
-    effect.kind === 'retry'
-      ? { machine: retryMachine, input: { name: effect.address, ...retriesAnything, ...effect.settings } }
-      : { machine: breakerMachine, input: { name: effect.address, rules: breakerRules(effect.settings) } };
+  const { address } = effect;
   const wires = { call: [code], cancel: [code], settled: [code] };
-  return { [effect.address]: { ...policy, clocked: true, wires, subscriptions: { [code]: ['call', 'settled'] } } };
+  const wired = { clocked: true, wires, subscriptions: { [code]: ['call', 'settled'] } };
+  if (effect.kind === 'breaker')
+    return {
+      [address]: { ...wired, machine: punctualBreaker, input: { name: address, rules: breakerRules(effect.settings) } },
+    };
+  const { asksForWaits, ...settings } = effect.settings;
+  const retry = { ...wired, machine: retryMachine, input: { name: address, ...retriesAnything, ...settings } };
+  return { [address]: asksForWaits ? askingForWaits(retry, code) : retry };
 }
+
+/** The machine asks for a draw after every failed try. The code answers it, with the wait in milliseconds. */
+function askingForWaits(retry: SpawnedActor, code: string): SpawnedActor {
+  const backoff: Backoff = { kind: 'fixed', baseMs: 0, jitter: { plusMs: 1 } };
+  return {
+    ...retry,
+    input: { ...retry.input, backoff },
+    wires: { ...retry.wires, draw: [] },
+    subscriptions: { [code]: ['call', 'settled', 'drawn', 'cancel'] },
+    observer: { address: code, wants: ({ effects }) => effects.some(({ type }) => type === 'draw') },
+  };
+}
+
+/** A sleep ends before a machine's timer of the same instant, so a call can arrive just as the open time is up. */
+const punctualBreaker = breakerMachine.provide({
+  guards: { isRested: ({ context, event }) => event.nowMs + epsilonMs >= context.openSinceMs + context.openForMs },
+});
 
 /** The textbook breaker: it is half-open as soon as its time is up, and one failed trial opens it again. */
 function breakerRules({ failures, percent, windowMs, minCalls, openForMs, trials }: BreakerSettings): BreakerRules {

@@ -122,7 +122,7 @@ export class SandboxedCase implements DesignCase {
 
 function drawsRandom(record: TraceRecord): boolean {
   if (record.kind !== 'step') return false;
-  return record.effects.some(
-    ({ type }) => type === 'usedRandom' || (type === 'draw' && record.actor.includes('/retry')),
-  );
+  // A draw with a recipient is the result of a `wait` function.
+  if (record.event.type === 'drawn') return record.actor.includes('/retry') && record.event['to'] === undefined;
+  return record.effects.some(({ type }) => type === 'usedRandom');
 }

@@ -4,8 +4,10 @@ import { ProgramError } from '../sandbox/program-error.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import { sourceNames } from '../sandbox/source-names.ts';
 import { SandboxedCase } from './design-case.ts';
-import type { Design, DesignCase } from './design.ts';
+import type { Design, DesignCase, DesignDiagnostic } from './design.ts';
 import { findingsOf, inCase, warningsOf } from './findings.ts';
+import { ignoredCode, unrefWarning } from './ignored-code.ts';
+import { settingWarnings } from './setting-warnings.ts';
 import { turnCache } from './turn-cache.ts';
 
 /**
@@ -17,16 +19,25 @@ import { turnCache } from './turn-cache.ts';
 export function loadDesign(sandbox: Sandbox, source: string): Design {
   const code = source.replace(/\r\n?/g, '\n');
   sandbox.load({ code }, [...designNames, 'setTimeout', 'setInterval', 'setImmediate']);
-  const names = sourceNames(parseProgram(code, 'code', 'design'));
+  const program = parseProgram(code, 'code', 'design');
+  const names = sourceNames(program);
+  const ignored = ignoredCode(program);
   const turns = turnCache(sandbox);
-  const load = (index: number): DesignCase => valid(new SandboxedCase(turns, names, index));
+  const load = (index: number): DesignCase => valid(new SandboxedCase(turns, names, index), ignored);
   const first = load(0);
   const cases = [first, ...first.plan.cases.slice(1).map((_, index) => load(index + 1))];
-  return { cases, findings: findingsOf(cases), warnings: cases.flatMap(warningsOf) };
+  return {
+    cases,
+    findings: findingsOf(cases),
+    warnings: [...cases.flatMap(warningsOf), ...ignored, ...settingWarnings(cases)],
+  };
 }
 
-function valid(each: DesignCase): DesignCase {
-  const { error } = each.asWritten;
+function valid(each: DesignCase, ignored: readonly DesignDiagnostic[]): DesignCase {
+  const { error, ending } = each.asWritten;
+  const unref = ignored.find(({ message }) => message === unrefWarning);
+  if (ending === 'endless' && unref)
+    throw new ProgramError(inCase(each, `${error!.message} ${unref.message}`), 'code', unref.line);
   if (error) throw new ProgramError(inCase(each, error.message), 'code', error.line);
   if (each.plan.starts.every(({ who }) => who === narrator))
     throw new ProgramError(

@@ -17,14 +17,14 @@ const hostNames = [
 
 /** Adds a remedy to an error of QuickJS's own. The guest's errors already have one. */
 export function mistakeOf({ line, message }: DesignDiagnostic): DesignDiagnostic {
+  // The client's messages in the sandbox name only the request, and stored traces rely on that.
+  if (message === 'delete /') return { line, message: 'ZooKeeper’s root can’t be deleted. Name a znode below it.' };
   const sentence = /[.?]$/.test(message) ? message : `${message}.`;
   const remedy = remedyFor(message);
   return { line, message: remedy === undefined ? sentence : `${sentence} ${remedy}` };
 }
 
 function remedyFor(message: string): string | undefined {
-  // The client's messages in the sandbox name only the request, and stored traces rely on that.
-  if (message === 'delete /') return 'ZooKeeper’s root can’t be deleted; name a znode below it.';
   const unknown = /^'?([\w$]+)'? is not defined$/.exec(message)?.[1];
   if (unknown !== undefined) {
     if (hostNames.includes(unknown))

@@ -25,9 +25,15 @@ export function parseTime(time: unknown): number {
   return Math.round(ms * 1000) / 1000;
 }
 
+/** For a wait or a limit. As with `setTimeout`, one that has already run out is 0. */
+export function parseDelay(time: unknown): number {
+  const hasRunOut = typeof time === 'string' ? /^-\d*\.?\d+ ?m?s$/.test(time) : typeof time === 'number' && time < 0;
+  return hasRunOut ? 0 : parseTime(time);
+}
+
 /** @returns undefined for no time, and for `Infinity`. */
-export const optionalTime = (time: unknown): number | undefined =>
-  time === undefined || time === Infinity ? undefined : parseTime(time);
+export const optionalTime = (time: unknown, parse = parseTime): number | undefined =>
+  time === undefined || time === Infinity ? undefined : parse(time);
 
 /** Also accepts a time of day, of which the first becomes time 0. */
 export function parseInstant(time: unknown): number {

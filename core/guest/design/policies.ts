@@ -9,7 +9,15 @@ import {
 } from '../../machines/program/design-protocol.ts';
 import type { ProgramEvent } from '../../machines/program/protocol.ts';
 import { namedError } from '../errors.ts';
-import { optionalTime, parseTime, validCallback, validCount, validNumber, validOptions } from './arguments.ts';
+import {
+  optionalTime,
+  parseDelay,
+  parseTime,
+  validCallback,
+  validCount,
+  validNumber,
+  validOptions,
+} from './arguments.ts';
 import { drawn } from './calls.ts';
 import {
   assertParticipant,
@@ -31,16 +39,21 @@ interface PolicyCall {
   attemptId?: string | undefined;
   /** What the latest attempt returned or threw. */
   result?: unknown;
+  /** The retry's `wait`, if that is a function. */
+  wait?: AuthorFunction | undefined;
+  to: string;
+  line: number;
+  attempt?: number | undefined;
 }
 
 const policies = perProcess(() => ({ calls: new Map<string, PolicyCall>(), idleRetries: [] as string[], machines: 0 }));
 
 const newAddress = (kind: string): string => `${running().setup.name}/${kind}-${++policies().machines}`;
 
-function callThrough(to: string, work: AuthorFunction): Promise<unknown> {
-  const { scope, setup } = running();
+function callThrough(to: string, work: AuthorFunction, wait?: AuthorFunction): Promise<unknown> {
+  const { scope, setup, line } = running();
   const call = nextId();
-  const state: PolicyCall = { work, scope };
+  const state: PolicyCall = { work, scope, wait, to, line };
   policies().calls.set(call, state);
   emitEffect({ type: 'call', to, call, from: codeAddress(setup.name), scope });
   return new Promise<ProgramEvent>((resolve) => expectEvent(call, resolve)).then(({ outcome }) => {
@@ -57,7 +70,8 @@ export function receiveFromPolicy(event: ProgramEvent): void {
   const { type, call, from, attempt } = event as ProgramEvent & { call: string; from: string; attempt?: number };
   const state = policies().calls.get(call.split('.')[0]!)!;
   state.attemptId = type === 'call' ? call : undefined;
-  if (type === 'cancel') return;
+  if (type === 'cancel') return void (state.result = timeoutError());
+  state.attempt = attempt;
   const settle = (outcome: object) => (result: unknown) => {
     if (state.attemptId !== call) return;
     state.result = result;
@@ -70,6 +84,24 @@ export function receiveFromPolicy(event: ProgramEvent): void {
   );
 }
 
+/** Calls the `wait` function of the retry at this address, whose try has just failed. */
+export function giveWait(to: string): void {
+  const process = running();
+  const [call, state] = [...policies().calls].find(([, each]) => each.to === to)!;
+  process.line = state.line;
+  try {
+    const time = inScope(state.scope, () => state.wait!(state.attempt, state.result));
+    process.line = state.line;
+    emitEffect({ type: 'drawn', to, draw: parseDelay(time) });
+  } catch (error) {
+    // The retry ends with this error, as a loop would.
+    state.result = error;
+    emitEffect({ type: 'cancel', to, call });
+    process.pending.get(call)!({ type: 'settled', outcome: { error: 'thrown' }, nowMs: process.nowMs });
+    process.pending.delete(call);
+  }
+}
+
 export function retry(options: unknown, given: unknown): Promise<unknown> {
   assertParticipant('retry()');
   const work = validCallback(given, 'await retry({ tries: 3 }, () => api.get())');
@@ -79,44 +111,40 @@ export function retry(options: unknown, given: unknown): Promise<unknown> {
   const address = idleRetries.pop() ?? newAddress('retry');
   running().line = line;
   emitEffect({ type: 'spawn', kind: 'retry', address, settings, scope });
-  return callThrough(address, work).finally(() => idleRetries.push(address));
+  const wait = settings.asksForWaits && (options as { wait: AuthorFunction }).wait;
+  return callThrough(address, work, wait).finally(() => idleRetries.push(address));
 }
 
 function retrySettings(given: unknown): RetrySettings {
   const options = validOptions('retry', given, ['tries', 'wait', 'factor', 'maxWait', 'jitter', 'timeout', 'deadline']);
-  const deadlineMs = optionalTime(options.deadline);
-  const tryTimeoutMs = optionalTime(options.timeout);
+  const deadlineMs = optionalTime(options.deadline, parseDelay);
+  const tryTimeoutMs = optionalTime(options.timeout, parseDelay);
   const { tries = deadlineMs === undefined ? 3 : Infinity } = options;
   // No run is long enough to use up this many.
   const totalCalls = tries === Infinity ? designLimits.turns : validCount(tries, 'tries');
   return {
     totalCalls,
-    backoff: backoffOf(options, totalCalls),
+    ...waitsOf(options, totalCalls),
     ...(deadlineMs !== undefined && { deadlineMs }),
     ...(tryTimeoutMs !== undefined && { tryTimeoutMs }),
   };
 }
 
-const maxListedTries = 100;
+function waitsOf(options: Record<string, unknown>, tries: number): Pick<RetrySettings, 'backoff' | 'asksForWaits'> {
+  const { wait, factor, maxWait, jitter } = options;
+  if (typeof wait !== 'function') return { backoff: backoffOf(options) };
+  if ((factor ?? maxWait ?? jitter) !== undefined)
+    throw new TypeError('If wait is a function, give no factor, maxWait or jitter');
+  if (!running().setup.listsWaits) return { backoff: { kind: 'none' }, asksForWaits: true };
+  const delaysMs = Array.from({ length: tries - 1 }, (_, index) => parseTime((wait as AuthorFunction)(index + 1)));
+  return { backoff: { kind: 'listed', delaysMs } };
+}
 
-function backoffOf(
-  { wait = 0, factor, maxWait, jitter }: Record<string, unknown>,
-  tries: number,
-): RetrySettings['backoff'] {
-  if (typeof wait === 'function') {
-    if (tries > maxListedTries || (factor ?? maxWait ?? jitter) !== undefined)
-      throw new TypeError(
-        `If wait is a function, give at most ${maxListedTries} tries, and no factor, maxWait or jitter`,
-      );
-    return {
-      kind: 'listed',
-      delaysMs: Array.from({ length: tries - 1 }, (_, index) => parseTime((wait as AuthorFunction)(index + 1))),
-    };
-  }
-  const windowCapMs = optionalTime(maxWait);
+function backoffOf({ wait = 0, factor, maxWait, jitter }: Record<string, unknown>): RetrySettings['backoff'] {
+  const windowCapMs = optionalTime(maxWait, parseDelay);
   return {
     kind: 'exponential',
-    baseMs: parseTime(wait),
+    baseMs: parseDelay(wait),
     factor: validNumber(factor ?? 1, 'factor', 1000),
     jitter: jitter === 'full' ? jitter : jitter ? { plusMs: parseTime(jitter) } : 'none',
     ...(windowCapMs !== undefined && { windowCapMs }),

@@ -1,7 +1,7 @@
 /** The commands of `store`, which follow Redis, and the words on their arrows. The host's machine times the expiries. */
 
 import { formatLongDuration } from '../../text/duration.ts';
-import { optionalTime, validOptions } from './arguments.ts';
+import { optionalTime, parseDelay, validOptions } from './arguments.ts';
 import type { Fields } from './fields.ts';
 import { formatValue, labelOf } from './labels.ts';
 import { idOf, pack } from './pack.ts';
@@ -39,10 +39,16 @@ export function parseCommand(name: string, given: readonly unknown[]): StoreComm
   if (String(key).length > maxKeyLength)
     throw new TypeError(`A key has at most ${maxKeyLength} characters. Use a shorter one`);
   if (verb === 'get' && given.length > 1) throw new TypeError("get takes only a key: get('lock:7')");
-  const options = validOptions(verb, given[verb === 'set' ? 2 : 1], optionNames[verb]);
+  const [givenOptions, ...extra] = given.slice(verb === 'set' ? 2 : 1);
+  const options = validOptions(verb, givenOptions, optionNames[verb]);
+  if (extra.some((each) => each !== undefined))
+    throw new TypeError(
+      `${verb} takes nothing after its options. Put all of them in one object: { ${optionNames[verb].join(', ')} }`,
+    );
   if (verb === 'set' && given.length === 2 && looksLikeOptions(value))
     throw new TypeError("set needs a value before its options: set('lock', me, { ttl: '10s' })");
-  if (optionalTime(options.ttl) === 0) throw new TypeError('A ttl must be above 0. To remove a key, use del');
+  if (optionalTime(options.ttl, parseDelay) === 0)
+    throw new TypeError('A ttl must be above 0, as in Redis. To remove a key, use del');
   const ifValue = 'ifValue' in options ? (options.ifValue ?? null) : undefined;
   return { verb, key: String(key), value, ttl: options.ttl, ifAbsent: Boolean(options.ifAbsent), ifValue };
 }
@@ -57,7 +63,15 @@ const isConditional = ({ ifAbsent, ifValue }: StoreCommand): boolean => ifAbsent
 /** With both conditions, either is enough: that takes or renews a lease. */
 function isAllowed(command: StoreCommand, found: unknown): boolean {
   if (!isConditional(command) || (command.ifAbsent && found === null)) return true;
-  return command.ifValue !== undefined && pack(found) === pack(command.ifValue);
+  return command.ifValue !== undefined && isSameValue(found, command.ifValue);
+}
+
+/** Redis has only strings, so `6` is `'6'`, and a participant is its name. */
+function isSameValue(a: unknown, b: unknown): boolean {
+  if (pack(a) === pack(b)) return true;
+  const isText = (value: unknown): boolean =>
+    ['string', 'number', 'bigint', 'boolean'].includes(typeof value) || idOf(value) !== undefined;
+  return typeof a !== typeof b && isText(a) && isText(b) && String(a) === String(b);
 }
 
 export function execute(keys: Fields, command: StoreCommand): unknown {

@@ -2,7 +2,7 @@
 
 import { namedError } from '../errors.ts';
 import { timerGlobals } from '../timers.ts';
-import { parseTime, validCallback } from './arguments.ts';
+import { parseDelay, validCallback } from './arguments.ts';
 import { drawn } from './calls.ts';
 import { optionalLabel } from './labels.ts';
 import { after, assertRunning, inScope, mark, nextId, running } from './process.ts';
@@ -13,7 +13,7 @@ export const timeoutError = (): Error => drawn(namedError('TimeoutError', 'timed
 export function sleep(time: unknown, label?: unknown): Promise<void> {
   assertRunning('sleep()');
   const id = nextId();
-  const forMs = time === Infinity ? null : parseTime(time);
+  const forMs = time === Infinity ? null : parseDelay(time);
   mark({ is: 'sleeps', id, forMs, label: optionalLabel(label) });
   const woken =
     forMs === null
@@ -29,7 +29,7 @@ export function timeout(time: unknown, given: unknown): Promise<unknown> {
   if (time === Infinity) return keepUntimedTask('parked', promiseOf(work));
   const { scope, pending, turn } = running();
   const id = nextId();
-  const afterMs = parseTime(time);
+  const afterMs = parseDelay(time);
   const inner = { ...scope, timeouts: [...(scope.timeouts ?? []), id] };
   const alreadyMade = turn.calls.get(given);
   if (alreadyMade) alreadyMade.scope = inner;
@@ -52,7 +52,7 @@ const timer =
     assertRunning(`${name}()`);
     const callback = validCallback(given, `${name}(() => { … }, 2000)`);
     const { timeouts: _, attempt: __, ...scope } = running().scope;
-    const ms = typeof time === 'string' ? parseTime(time) : (time ?? 0);
+    const ms = typeof time === 'string' ? parseDelay(time) : (time ?? 0);
     if (ms >= 2 ** 31) throw new TypeError(`${name}() can wait at most 24 days. Use sleep()`);
     return timerGlobals[name](() => startTask(() => callback(...values), scope), ms);
   };

@@ -141,8 +141,8 @@ declare namespace ZootropeDesign {
   interface RetryOptions {
     /** The most tries, including the first. */
     tries?: number;
-    /** The first wait, or a function that gives the wait after try `n`. */
-    wait?: Time | ((n: number) => Time);
+    /** The first wait, or a function that gives the wait once try `n` has failed with `error`. */
+    wait?: Time | ((n: number, error: Value) => Time);
     /** Multiplies the wait after each try. */
     factor?: number;
     /** The longest wait. */
@@ -164,7 +164,7 @@ declare namespace ZootropeDesign {
     trials?: number;
     /** Opens at this failure rate instead. */
     percent?: number;
-    /** The time over which the rate is measured. */
+    /** The time over which the rate is measured, not a number of calls. */
     window?: Time;
     /** The fewest calls from which a rate counts. */
     minCalls?: number;
