@@ -33,7 +33,7 @@ export interface CaseRun {
 
 export interface DesignCase extends CaseRun {
   /**
-   * Gives the same run as appending the `linesOf` these to the design.
+   * Gives the same run as appending the `linesOf` these, and of the run's `knockOnFaults`, to the design.
    *
    * @param maxRecords a lower limit than usual, beyond which the run counts as `endless`.
    * @throws {ProgramError} if the code exceeds a limit of the sandbox, after which the design can't be run again.
@@ -71,6 +71,8 @@ export interface DesignRun {
   waiting: Waiter[];
   /** The lines of the author's message faults that hit nothing. */
   unusedFaults: number[];
+  /** What an added message fault has done to the messages behind it on a connection to a store. */
+  knockOnFaults: Disturbance[];
   /** By participant, the fields that changed and would survive a crash. */
   durableFields: Record<string, string[]>;
   /** Whether the code or a retry drew a random number. They are the same in every run. */
@@ -81,7 +83,7 @@ export interface DesignRun {
   real?: { delayed: number[] };
 }
 
-export interface UnjudgedDesignRun extends Pick<DesignRun, 'records' | 'endMs' | 'unusedFaults'> {
+export interface UnjudgedDesignRun extends Pick<DesignRun, 'records' | 'endMs' | 'unusedFaults' | 'knockOnFaults'> {
   hasSetLength: boolean;
   isCutShort: boolean;
   failure: Pick<DesignRun, 'ending' | 'error'> | undefined;

@@ -19,6 +19,7 @@ import {
 } from './design-scenario.ts';
 import type { UnjudgedDesignRun } from './design.ts';
 import { runBudget } from './run-budget.ts';
+import { StoreConnections } from './store-connections.ts';
 
 interface DesignRunOptions {
   injectsFaults?: boolean;
@@ -32,7 +33,7 @@ export function simulateDesign(
   options: DesignRunOptions,
 ): UnjudgedDesignRun {
   const disturbances = [...plan.disturbances, ...extra];
-  const simulation = new Simulation(plan, scenarioOf(plan, actors, disturbances), options);
+  const simulation = new Simulation(plan, scenarioOf(plan, actors, disturbances), extra, options);
   for (const requested of declaredFaults(disturbances)) simulation.inject(requested);
   return simulation.runFor(lengthOf(disturbances));
 }
@@ -43,12 +44,19 @@ class Simulation {
   readonly #messageFaults: (RequestedFault & { hit: () => number | undefined })[] = [];
   readonly #spend: ReturnType<typeof runBudget>;
   readonly #activity: Activity;
+  readonly #stores: StoreConnections;
   readonly #run: OpenRun;
   readonly #plan: DesignPlan;
   readonly #injectsFaults: boolean;
   #failure: UnjudgedDesignRun['failure'];
 
-  constructor(plan: DesignPlan, scenario: Scenario, { injectsFaults = true, maxRecords }: DesignRunOptions) {
+  constructor(
+    plan: DesignPlan,
+    scenario: Scenario,
+    extra: readonly Disturbance[],
+    { injectsFaults = true, maxRecords }: DesignRunOptions,
+  ) {
+    this.#stores = new StoreConnections(plan, extra);
     this.#spend = runBudget(maxRecords);
     this.#injectsFaults = injectsFaults;
     this.#plan = plan;
@@ -66,6 +74,8 @@ class Simulation {
     this.#activity.note(record);
     this.#failure ??= failureIn(record, this.#spend(record));
     for (const requested of faultsRequestedIn(record)) this.inject(requested);
+    const knockOn = this.#stores.note(record);
+    if (knockOn) this.inject({ fault: { ...knockOn, nth: 1 }, fromMs: record.atMs, line: undefined });
     if (record.kind === 'lost') this.#resetFailedCall(record);
   }
 
@@ -98,12 +108,13 @@ class Simulation {
     const isTimed = lengthMs !== undefined && !failure;
     const lastSeq = isTimed ? records.length - 1 : this.#activity.lastSeq;
     const unusedFaults = this.#unusedFaults();
+    const knockOnFaults = [...this.#stores.knockOnFaults];
     // Looks beyond the end, to see whether anything was left to happen.
     if (isTimed) this.#settle(lastSeq);
     const isCutShort = isTimed && (this.#activity.lastSeq > lastSeq || this.#failure !== undefined);
     records.length = lastSeq + 1;
     const endMs = isTimed ? lengthMs : Math.max(0, roundToMicros(records[lastSeq]!.atMs - preludeMs));
-    return { records, endMs, unusedFaults, hasSetLength: lengthMs !== undefined, isCutShort, failure };
+    return { records, endMs, unusedFaults, knockOnFaults, hasSetLength: lengthMs !== undefined, isCutShort, failure };
   }
 
   /** Goes on until the run is over, or has any activity after the record `lastSeq`. */

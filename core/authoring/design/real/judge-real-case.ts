@@ -63,6 +63,7 @@ function unjudgedRun(all: readonly TraceRecord[], monitor: RunMonitor, simulated
     records,
     endMs: Math.max(0, lastMs - preludeMs),
     unusedFaults: simulated.unusedFaults.filter((unused) => !faults.some(({ line, hit }) => line === unused && hit)),
+    knockOnFaults: [],
     hasSetLength: lengthMs !== undefined,
     isCutShort: isTimed && !monitor.isSettled(lastMs),
     failure,
