@@ -84,6 +84,31 @@ describe('a design on a real ZooKeeper', needs(startableZooKeeper), () => {
     expect([exit, stderr]).toEqual([status, '']);
   });
 
+  test.concurrent('calls fail, a message arrives twice, and clocks jump', async () => {
+    const { exit, stdout, out } = await run(`${cast}
+      fault.skew(app, '1h');
+      at(0, app, async (me) => {
+        me.startedAt = Date.now();
+        await zk.exists('/job');
+        fault.fail(zk, app);
+        await zk.create('/job', '').catch(() => (me.lostReply = true));
+        fault.fail(app, db);
+        fault.fail(db, app);
+        await retry({ tries: 3 }, () => db.add());
+        fault.duplicate(app, db, '300ms');
+        await db.add();
+        await fault.skew(me, '-2h');
+        me.endedAt = Date.now();
+      });
+      runUntil('6s');
+      claim('All of them hit.', () => app.lostReply && db.n === 4 && app.startedAt >= 3600000 && app.endedAt < 0);`);
+    expect(stdout).toMatch(
+      /clock is 1 h ahead[^]*call throws[^]*clock jumps 2 h back[^]*\(duplicate\)[^]*✓ All of them hit/,
+    );
+    expect(exit).toBe(0);
+    expect(await zootrope('check', out)).toMatchObject({ exit: 0, stderr: '' });
+  });
+
   test.concurrent('messages are lost and delayed, and a process restarts', async () => {
     const { exit, stdout } = await run(`${cast}
       at(0, app, async (me) => {

@@ -25,6 +25,7 @@ export function playDesign(real: RealPlan, caseIndex: number, run: Omit<LiveRun,
     modelledServers: 1,
     possibleFaults: plan.columns.flatMap(({ id }) => (id === zookeeperId ? [] : cutOff(id, 1, 0, 0))),
     delayMsOf: (sent) => monitor.delayMsOf(sent),
+    copyDelaysMsOf: (sent) => monitor.copyDelaysMsOf(sent),
     onRecord(record) {
       run.onRecord?.(record);
       monitor.note(withOneServer(record));

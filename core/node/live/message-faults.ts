@@ -1,5 +1,5 @@
 /**
- * Drops and delays single messages of a live run. On a connection it does what TCP would: a delayed message holds up all that follows
+ * Drops, delays and duplicates single messages of a live run. On a connection it does what TCP would: a delayed message holds up all that follows
  * it, and a lost one breaks the connection. It works on decoded messages, so TLS makes no difference.
  */
 import type { ConnectionEvent } from '../../kernel/actor.ts';
@@ -11,6 +11,7 @@ import type { RunLoop } from './run-loop.ts';
 interface MessageHost {
   loop: RunLoop;
   delayMsOf(sent: number): number;
+  copyDelaysMsOf(sent: number): number[];
   record(drafts: readonly Draft[], cause: number | null): number;
   disconnect(actor: string): void;
 }
@@ -50,10 +51,12 @@ export class LiveMessageFaults {
   }
 
   /** Between participants, messages may overtake each other. */
-  post(to: string, sent: number, arrive: () => void): void {
+  post(to: string, sent: number, arrive: (isCopy: boolean) => void): void {
     const delayMs = this.#host.delayMsOf(sent);
-    if (delayMs === Infinity) this.#recordLoss(to, sent);
-    else this.#host.loop.after(latencyMs + delayMs, arrive);
+    if (delayMs === Infinity) return this.#recordLoss(to, sent);
+    this.#host.loop.after(latencyMs + delayMs, () => arrive(false));
+    for (const laterMs of this.#host.copyDelaysMsOf(sent))
+      this.#host.loop.after(latencyMs + delayMs + laterMs, () => arrive(true));
   }
 
   /** Call it before the message goes to its connection. */

@@ -120,7 +120,7 @@ function skewsOf({ steps, marks, plan }: DiagramSource): DraftRow[] {
       );
       const by = durationText(Math.abs(byMs));
       const text =
-        step.atMs === preludeMs
+        !request && declared
           ? `Its clock is ${by} ${byMs < 0 ? 'behind' : 'ahead'}`
           : `Its clock jumps ${by} ${byMs < 0 ? 'back' : 'ahead'}`;
       return landmark(noteAt({ ...point, line: (request ?? declared)?.line }, 'fault', text));

@@ -42,8 +42,6 @@ export function realPlanOf(simulated: DesignRun): RealPlan {
 
 /** @throws {ProgramError} */
 export function assertPossible({ fault, line }: RequestedFault): void {
-  if (fault.kind === 'fail' || fault.kind === 'duplicate' || fault.kind === 'skew')
-    throw new ProgramError(`A real run can’t make fault.${fault.kind}. Leave out --on.`, 'code', line);
   if ('other' in fault || fault.who !== zookeeperId) return;
   throw new ProgramError(
     `A real run can’t ${fault.kind} your ZooKeeper. Cut its clients off with fault.partition, or leave out --on.`,

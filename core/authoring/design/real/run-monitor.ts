@@ -1,4 +1,10 @@
-import { preludeMs, zookeeperId, type DesignPlan } from '../../../machines/program/design-protocol.ts';
+import { sum } from '../../../collections/sum.ts';
+import {
+  preludeMs,
+  zookeeperId,
+  type DesignPlan,
+  type ImmediateFault,
+} from '../../../machines/program/design-protocol.ts';
 import { numberOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { SendRecord, StepRecord, TraceRecord } from '../../../trace/record.ts';
@@ -15,7 +21,7 @@ import type { UnjudgedDesignRun } from '../design.ts';
 import { runBudget } from '../run-budget.ts';
 
 export interface TrackedFault extends RequestedFault {
-  /** How many messages a drop or a delay has counted. */
+  /** How many messages a message fault has counted. */
   seen: number;
   hit?: SendRecord;
 }
@@ -55,9 +61,13 @@ export class RunMonitor {
 
   /** @returns how long faults hold up the message with this `seq`; Infinity if one drops it. */
   delayMsOf(seq: number): number {
-    return this.faults
-      .filter(({ hit }) => hit?.seq === seq)
-      .reduce((sumMs, { fault }) => sumMs + (fault.kind === 'delay' ? fault.forMs : Infinity), 0);
+    const faults = this.#faultsHitting(seq).filter(({ kind }) => kind !== 'duplicate');
+    return sum(faults.map((fault) => (fault.kind === 'delay' ? fault.forMs : Infinity)));
+  }
+
+  /** @returns how long after the message with this `seq` each of its copies arrives. */
+  copyDelaysMsOf(seq: number): number[] {
+    return this.#faultsHitting(seq).flatMap((fault) => (fault.kind === 'duplicate' ? fault.forMs : []));
   }
 
   /** Whether nothing is left to happen. A slow server gets as long to answer as its client gives it. */
@@ -70,6 +80,10 @@ export class RunMonitor {
   /** @returns about how long the run so far takes on the wall clock. */
   wallTimeMs(): number {
     return this.lengthMs === undefined ? this.activity.horizonMs(0) + graceMs : preludeMs + this.lengthMs;
+  }
+
+  #faultsHitting(seq: number): ImmediateFault[] {
+    return this.faults.filter(({ hit }) => hit?.seq === seq).map(({ fault }) => fault);
   }
 
   #track(requested: readonly RequestedFault[]): void {
