@@ -25,10 +25,21 @@ type SpawnEffect = Extract<ParticipantEffect, { type: 'spawn' }>;
 
 const onlyRecorded = { marked: [], turnEnded: [], threw: [], logged: [], usedRandom: [] };
 
-export function designActors(plan: DesignPlan, caseIndex: number, runTurn: RunDesignTurn): Actors {
+export function designActors(
+  plan: DesignPlan,
+  caseIndex: number,
+  runTurn: RunDesignTurn,
+  isLegacyReplay = false,
+): Actors {
   const ids = [narrator, ...plan.columns.filter(({ kind }) => kind !== 'zookeeper').map(({ id }) => id)];
   return Object.fromEntries(
-    ids.map((id) => [codeAddress(id), participantActor({ runTurn, setup: designSetup(id, caseIndex) })]),
+    ids.map((id) => [
+      codeAddress(id),
+      participantActor({
+        runTurn,
+        setup: { ...designSetup(id, caseIndex), ...(isLegacyReplay && { isLegacyReplay }) },
+      }),
+    ]),
   );
 }
 

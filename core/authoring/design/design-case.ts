@@ -10,6 +10,7 @@ import type { SourceNames } from '../sandbox/source-names.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { designActors, designSetup } from './actors.ts';
 import type { DesignCase, DesignRun, UnjudgedDesignRun, Waiter } from './design.ts';
+import { failedAssertions } from './failed-assertions.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
 import { hiddenHangs } from './hidden-hangs.ts';
 import { isInvariant, judgeClaim, type RunToJudge } from './judge-claims.ts';
@@ -48,9 +49,9 @@ export class SandboxedCase implements DesignCase {
     return this.judge(simulateDesign(this.plan, this.#actors, disturbances, { maxRecords }));
   }
 
-  freshActors(): Actors {
+  freshActors(isLegacyReplay: boolean): Actors {
     this.#turns.beginRun();
-    return this.#actors;
+    return designActors(this.plan, this.#index, this.#turns.runTurn, isLegacyReplay);
   }
 
   judge({ failure, hasSetLength, isCutShort, ...run }: UnjudgedDesignRun): DesignRun {
@@ -87,13 +88,13 @@ export class SandboxedCase implements DesignCase {
     { plan, records, endMs, ending }: Omit<DesignRun, 'claims'>,
     history: FieldHistory,
   ): Pick<DesignRun, 'claims'> & Partial<DesignRun> {
-    const end = { seq: records.length - 1, atMs: preludeMs + endMs };
     const run = {
       runTurn: this.#turns.runTurn,
       setup: designSetup('judge', this.#index),
       claims: plan.claims,
       history,
-      end,
+      records,
+      endMs: preludeMs + endMs,
     };
     const written = (this.#written ??= run);
     const hasEnd = ending !== 'endless' && ending !== 'mistake';
@@ -106,7 +107,8 @@ export class SandboxedCase implements DesignCase {
     const thrown = run === written && ending !== 'hang' ? judgements.find(({ error }) => error)?.error : undefined;
     const unread = run === written ? unreadMisspelling(sources) : undefined;
     const error = misspelt ?? unread ?? (thrown && mistakeOf(thrown));
-    return { claims: judgements.map(({ result }) => result), ...(error && { ending: 'mistake', error }) };
+    const claims = [...judgements.map(({ result }) => result), ...failedAssertions(records)];
+    return { claims, ...(error && { ending: 'mistake', error }) };
   }
 
   #readPlan(): DesignPlan {

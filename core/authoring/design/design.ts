@@ -40,7 +40,7 @@ export interface DesignCase extends CaseRun {
    */
   run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun;
   /** For a replay. It frees the processes of the run before. */
-  freshActors(): Actors;
+  freshActors(isLegacyReplay: boolean): Actors;
   judge(run: UnjudgedDesignRun): DesignRun;
   /** The waiters of a disturbed run that would be reported as hanging, despite a loop or a fault elsewhere. Costs further runs. */
   hiddenHangs(run: DesignRun, disturbances: readonly Disturbance[]): Waiter[];
@@ -96,6 +96,8 @@ export interface ClaimResult {
   read: string;
   /** The record at which it became false, or at which a bug became true. Absent if it was so from the start. */
   seq?: number;
+  /** Present if only the clock turned it, at this time after that record. It includes `preludeMs`. */
+  atMs?: number;
 }
 
 export interface Waiter {

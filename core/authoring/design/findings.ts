@@ -27,6 +27,7 @@ export function findingsOf(cases: readonly CaseRun[]): DesignFinding[] {
 }
 
 export function falseClaim({ claim, read }: ClaimResult): DesignFinding {
+  if (claim.isAssertion) return { kind: 'claim', line: claim.line, message: `This assertion fails: “${claim.text}”` };
   const verdict = {
     end: 'This claim is false at the end',
     always: 'This claim doesn’t always hold',

@@ -1,16 +1,20 @@
 /** Has a run's claims evaluated on its history of fields. */
 
+import { bisect } from '../../collections/bisect.ts';
 import {
   designLimits,
+  notBoolean,
   preludeMs,
   type ClaimReading,
   type DesignClaim,
   type DesignSetup,
   type FieldUpdate,
+  type JudgeRequest,
   type MissingName,
   type RunDesignTurn,
 } from '../../machines/program/design-protocol.ts';
 import type { ProcessHistory } from '../../machines/program/protocol.ts';
+import type { TraceRecord } from '../../trace/record.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { ClaimResult, DesignDiagnostic } from './design.ts';
 import type { FieldHistory } from './field-history.ts';
@@ -20,7 +24,8 @@ export interface RunToJudge {
   setup: DesignSetup;
   claims: readonly DesignClaim[];
   history: FieldHistory;
-  end: { seq: number; atMs: number };
+  records: readonly TraceRecord[];
+  endMs: number;
 }
 
 export interface ClaimJudgement {
@@ -37,9 +42,10 @@ interface TimedReading extends ClaimReading {
 
 export function judgeClaim(run: RunToJudge, index: number): ClaimJudgement {
   const claim = run.claims[index]!;
-  const { holds, read, seq, missing, error } =
+  const { holds, read, seq, atMs, missing, error } =
     claim.kind === 'always' ? firstFailure(run, index) : finalReading(run, index);
-  return { result: { claim, holds, read, ...(seq !== undefined && { seq }) }, missing, error };
+  const when = seq === undefined ? {} : { seq, ...(atMs !== undefined && { atMs }) };
+  return { result: { claim, holds, read, ...when }, missing, error };
 }
 
 export const isInvariant = (run: RunToJudge, index: number): boolean => firstFailure(run, index).holds;
@@ -56,12 +62,12 @@ function firstFailure(run: RunToJudge, index: number): TimedReading {
 
 /** If it is false or shows a bug, it has the record since which that has been so. */
 function finalReading(run: RunToJudge, index: number): TimedReading {
-  const final = claimReader(run, index)(finalUpdates(run.history), run.end.atMs, undefined);
+  const final = claimReader(run, index)({ updates: finalUpdates(run.history) }, run.endMs)[0]!;
   if (final.holds !== (run.claims[index]!.kind === 'bug')) return final;
   let since: TimedReading | undefined;
   for (const reading of everyReading(run, index))
     since = reading.holds === final.holds ? (since ?? reading) : undefined;
-  return { ...final, seq: since?.seq };
+  return { ...final, seq: since?.seq, ...(since?.atMs !== undefined && { atMs: since.atMs }) };
 }
 
 /** Leaves out the values that were overwritten. A crash lists all that came before it. */
@@ -74,49 +80,65 @@ function finalUpdates({ updates, latest }: FieldHistory): FieldUpdate[] {
   });
 }
 
-/**
- * At the start, and after every change. A claim that reads the clock is also read just before every change, and at the end.
- *
- * Limitation: it can still be false only in the middle of a period in which no field changes.
- */
+/** At the start, and after every change. A claim that reads the clock is also read between changes, and up to the end. */
 function* everyReading(run: RunToJudge, index: number): Generator<TimedReading> {
   const read = claimReader(run, index);
+  const between = (sinceMs: number, untilMs: number): TimedReading[] =>
+    read({ updates: [], sinceMs }, untilMs).map((reading) => ({
+      ...reading,
+      seq: bisect(run.records, ({ atMs }) => atMs > reading.atMs!) - 1,
+    }));
   let lastMs = preludeMs;
-  let last = read([], lastMs, undefined);
+  let last = read({ updates: [] }, lastMs)[0]!;
   yield last;
   for (const { seq, atMs, update } of run.history.updates) {
-    if (last.hasReadClock && atMs > lastMs) yield read([], atMs - 0.001, seq - 1);
+    if (last.hasReadClock && atMs > lastMs) yield* between(lastMs, atMs - 0.001);
     lastMs = atMs;
-    last = read([update], atMs, seq);
+    last = { ...read({ updates: [update] }, atMs)[0]!, seq };
     yield last;
   }
-  if (last.hasReadClock) yield read([], run.end.atMs, run.end.seq);
+  if (last.hasReadClock && run.endMs > lastMs) yield* between(lastMs, run.endMs);
 }
 
 /** Starts a process that applies updates, and then evaluates one claim. */
 function claimReader(
-  { runTurn, setup, claims }: RunToJudge,
+  run: RunToJudge,
   claim: number,
-): (updates: FieldUpdate[], nowMs: number, seq: number | undefined) => TimedReading {
+): (request: Omit<JudgeRequest, 'claim'>, nowMs: number) => TimedReading[] {
   let history: ProcessHistory | null = null;
   let lines = 0;
-  return (updates, nowMs, seq) => {
-    history = { event: { type: 'judge', updates, claim, nowMs }, earlier: history };
-    const effects = runTurn(setup, history);
+  return (request, nowMs) => {
+    history = { event: { type: 'judge', ...request, claim, nowMs }, earlier: history };
+    const effects = run.runTurn(run.setup, history);
     const summary = effects.find((effect) => effect.type === 'turnEnded');
     const threw = effects.find((effect) => effect.type === 'threw');
     if (threw) throw new ProgramError(threw.message, 'code', threw.line);
-    lines += summary?.lines ?? 0;
+    // A sweep limits its own work.
+    if (request.sinceMs === undefined) lines += summary?.lines ?? 0;
     if (lines > designLimits.linesPerRun)
       throw new ProgramError(
         'This claim computes too much. Keep a count in a field, and compare that.',
         'code',
-        claims[claim]!.line,
+        run.claims[claim]!.line,
       );
-    return {
-      ...effects.find((effect) => effect.type === 'judged')!.reading,
-      seq,
-      hasReadClock: summary?.hasReadClock ?? false,
-    };
+    return effects
+      .filter((effect) => effect.type === 'judged')
+      .map(({ reading }) => ({
+        ...withoutVacuousPass(run, claim, reading),
+        seq: undefined,
+        hasReadClock: summary?.hasReadClock ?? false,
+      }));
   };
+}
+
+/** Returning a stored value tests that it has arrived, which means nothing if the claim has returned one from the start. */
+function withoutVacuousPass(
+  { runTurn, setup, claims }: RunToJudge,
+  claim: number,
+  reading: ClaimReading,
+): ClaimReading {
+  if (reading.storedValue === undefined) return reading;
+  const effects = runTurn(setup, { event: { type: 'judge', updates: [], claim, nowMs: preludeMs }, earlier: null });
+  if (!effects.some((effect) => effect.type === 'judged' && effect.reading.storedValue !== undefined)) return reading;
+  return { ...reading, holds: false, error: { line: claims[claim]!.line, message: notBoolean(reading.storedValue) } };
 }

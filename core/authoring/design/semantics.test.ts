@@ -66,7 +66,7 @@ describe('a wait function', () => {
     const [each] = (await designOf(inA('await retry({ wait: (n) => n * 100 }, () => b.busy()).catch(() => {});')))
       .cases;
     const { runTurn } = each.freshActors()['a/code']!.input as ParticipantInput;
-    const actors = designActors(each.plan, 0, (setup, history) => runTurn({ ...setup, listsWaits: true }, history));
+    const actors = designActors(each.plan, 0, (setup, history) => runTurn({ ...setup, isLegacyReplay: true }, history));
     const { records } = simulateDesign(each.plan, actors, [], {});
     expect(JSON.stringify(records)).toContain('"delaysMs":[100,200]');
     expect(firstAltered(each, traceVersion, records)).toBe(-1);

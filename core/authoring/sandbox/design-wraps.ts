@@ -6,6 +6,7 @@
  *   if ($$.tested(f(), true))              a value that shouldn't be a promise
  *   $$.unassigned(x, 'n', false).n         reads a name that no line assigns
  *   $$.unread(x, 'n').n = …                assigns a name that no line reads
+ *   $$.left(a) < $$.right(b)               a comparison that may decide a claim
  *   $$.intended(new TypeError())           the author's own error, which is no mistake
  */
 
@@ -13,7 +14,7 @@ import type { AnyNode, MemberExpression, Node, Pattern, Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { editDistance } from '../../text/did-you-mean.ts';
 import { ProgramError } from './program-error.ts';
-import { propertyName, sourceNames, textOf, wordsIn, type SourceNames } from './source-names.ts';
+import { isClaim, propertyName, sourceNames, textOf, wordsIn, type SourceNames } from './source-names.ts';
 import { lineOf, type Wrap } from './wrap.ts';
 
 const isFunction = ({ type }: Node): boolean => type.includes('Function');
@@ -24,9 +25,13 @@ export function designWraps(program: Program): (node: AnyNode) => Wrap[] {
   const withFunctions = new Set<Node>();
   const constructors = new Set<Node>();
   const results = new Set<string>();
+  const inClaims = new Set<Node>();
+  let hasClock = false;
   fullAncestor(program, (node, _, ancestors) => {
     const refusal = refusalOf(node, ancestors) ?? misspeltHook(node, names);
     if (refusal !== undefined) throw new ProgramError(refusal, 'code', lineOf(node));
+    if (ancestors.some(isClaim)) inClaims.add(node);
+    if (node.type === 'Identifier' && ['Date', 'performance'].includes(node.name)) hasClock = true;
     if (isFunction(node)) for (const outer of ancestors.slice(0, -1)) withFunctions.add(outer);
     // A marker in `new a.b.C()` would become the constructor.
     if (ancestors.some((outer) => outer.type === 'NewExpression' && outer.callee.start === node.start))
@@ -39,6 +44,8 @@ export function designWraps(program: Program): (node: AnyNode) => Wrap[] {
     ...scopeWraps(node),
     ...testedIn(node).flatMap((tested) => testedWraps(tested, results)),
     ...errorWraps(node),
+    // A claim may compare the clock in any function that it calls.
+    ...(hasClock || inClaims.has(node) ? comparisonWraps(node) : []),
     ...(withFunctions.has(node) ? variableWraps(node) : []),
     ...(node.type === 'MemberExpression' && !constructors.has(node) ? memberWraps(node, names) : []),
   ];
@@ -68,6 +75,16 @@ function errorWraps(node: AnyNode): Wrap[] {
   const isError =
     node.type === 'NewExpression' && node.callee.type === 'Identifier' && node.callee.name.endsWith('Error');
   return isError ? [[node, ' $$.intended(', ')']] : [];
+}
+
+function comparisonWraps(node: AnyNode): Wrap[] {
+  if (node.type !== 'BinaryExpression' || !/^([<>]=?|[!=]==?)$/.test(node.operator)) return [];
+  const hasNoGap = (side: AnyNode): boolean => side.type === 'Literal' && typeof side.value !== 'number';
+  if (hasNoGap(node.left) || hasNoGap(node.right)) return [];
+  return [
+    [node.left, ' $$.left(', ')'],
+    [node.right, ' $$.right(', `,${/^[!=]/.test(node.operator)})`],
+  ];
 }
 
 function scopeWraps(node: AnyNode): Wrap[] {
@@ -127,7 +144,7 @@ function variableMarkers(patterns: readonly Pattern[], isConstant: boolean): str
     .join();
 }
 
-function namesOf(pattern: Pattern | null): string[] {
+export function namesOf(pattern: Pattern | null): string[] {
   switch (pattern?.type) {
     case 'Identifier':
       return [pattern.name];

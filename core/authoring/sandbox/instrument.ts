@@ -25,6 +25,7 @@ import { designLimits } from '../../machines/program/design-protocol.ts';
 import { programLimits } from '../../machines/program/protocol.ts';
 import { formatCount } from '../../text/count.ts';
 import type { ProgramSource } from '../../trace/record.ts';
+import { accessorCopies } from './accessor-copies.ts';
 import { designWraps } from './design-wraps.ts';
 import { ProgramError } from './program-error.ts';
 import { lineOf, type Wrap } from './wrap.ts';
@@ -38,19 +39,23 @@ export function instrument(source: string, part: keyof ProgramSource, kind: Prog
     throw new ProgramError(`The code is too long: the limit is ${formatCount(characters)} characters.`, part);
   const program = parseProgram(source, part, kind);
   const extraWraps = kind === 'design' ? designWraps(program) : undefined;
+  const accessors = kind === 'design' ? accessorCopies(program) : undefined;
   const opening = new Map<number, string>();
   const closing = new Map<number, string>();
   // Children are visited first, so a later wrap goes around the earlier ones.
   full(program, (node) => {
     const refusal = refusalOf(node, kind);
     if (refusal !== undefined) throw new ProgramError(refusal, part, lineOf(node));
-    for (const [{ start, end }, before, after] of [...wrapsOf(node, source, kind), ...(extraWraps?.(node) ?? [])]) {
+    const wraps = [...(accessors?.wrapsOf(node) ?? []), ...wrapsOf(node, source, kind), ...(extraWraps?.(node) ?? [])];
+    for (const [{ start, end }, before, after] of wraps) {
       opening.set(start, before + (opening.get(start) ?? ''));
       closing.set(end, (closing.get(end) ?? '') + after);
     }
   });
   const markersAt = (index: number) => (closing.get(index) ?? '') + (opening.get(index) ?? '');
-  return Array.from({ length: source.length + 1 }, (_, index) => markersAt(index) + source.charAt(index)).join('');
+  const pieces = Array.from({ length: source.length + 1 }, (_, index) => markersAt(index) + source.charAt(index));
+  const textOf = ({ start, end }: Node): string => pieces.slice(start, end).join('') + (closing.get(end) ?? '');
+  return accessors?.addTo(pieces.join(''), textOf) ?? pieces.join('');
 }
 
 const noImports = (kind: ProgramKind): string => `There is nothing to import: the ${kind}’s calls are already defined.`;

@@ -87,7 +87,7 @@ export function textOf(node: AnyNode): string {
   return node.key.type === 'Identifier' ? node.key.name : textOf(node.key);
 }
 
-function isClaim(node: AnyNode): boolean {
+export function isClaim(node: AnyNode): boolean {
   if (node.type !== 'CallExpression') return false;
   const name = node.callee.type === 'MemberExpression' ? node.callee.object : node.callee;
   return name.type === 'Identifier' && name.name === 'claim';

@@ -1,6 +1,6 @@
 /** Each process has its own copy of the top level's variables. If one changed, neither claims nor others would see it. */
 
-import { idOf, pack, prototypes } from './pack.ts';
+import { idOf, packGraph, prototypes } from './pack.ts';
 import { perProcess, running } from './process.ts';
 
 interface Variable {
@@ -16,8 +16,8 @@ const watched = perProcess(() => ({ variables: [] as Variable[], firstValues: ne
 
 /** A function's content is its properties, such as the static fields of a class. */
 function contentOf(value: unknown): string | undefined {
-  if (typeof value === 'function') return Object.keys(value).length > 0 ? pack(Object.entries(value)) : undefined;
-  return typeof value === 'object' && !idOf(value) ? pack(value) : undefined;
+  if (typeof value === 'function') return Object.keys(value).length > 0 ? packGraph(Object.entries(value)) : undefined;
+  return typeof value === 'object' && !idOf(value) ? packGraph(value) : undefined;
 }
 
 export function noteVariable(line: number, name: string, isConstant: boolean, read: () => unknown): void {

@@ -4,8 +4,10 @@ import { volatileFields, type DesignScope } from '../../machines/program/design-
 import { didYouMean } from '../../text/did-you-mean.ts';
 import { intended } from '../errors.ts';
 import { markers } from '../markers.ts';
+import { declareAccessors, withAccessors } from './accessors.ts';
+import { noteLeftSide, noteRightSide } from './comparisons.ts';
 import { noteVariable } from './constants.ts';
-import { idOf, notAwaited, pack, packedPromises } from './pack.ts';
+import { idOf, notAwaited, packGraph, packedPromises } from './pack.ts';
 import { ownParticipant } from './participant.ts';
 import { running } from './process.ts';
 import { keepUntimedTask, reportTask } from './tasks.ts';
@@ -41,7 +43,7 @@ function discard<T>(value: T): T {
 function isStored(promise: Promise<unknown>): boolean {
   const fields = ownParticipant()?.fields;
   if (fields && !packedPromises().has(promise))
-    pack([...fields.names(), volatileFields.memory].map((name) => fields.peek(name)));
+    packGraph([...fields.names(), volatileFields.memory].map((name) => fields.peek(name)));
   return packedPromises().has(promise);
 }
 
@@ -56,6 +58,10 @@ export const designMarkers = {
   },
   intended,
   variable: noteVariable,
+  declareAccessors,
+  withAccessors,
+  left: noteLeftSide,
+  right: noteRightSide,
   scope: (): DesignScope => running().scope,
   suspend(line: number): DesignScope {
     reportTask(line);

@@ -1,5 +1,6 @@
 import { volatileFields, type FieldChange } from '../../machines/program/design-protocol.ts';
-import { copyOf, pack, unpack } from './pack.ts';
+import { copyOf, hasCode, hasLostGetter, packFields, packGraph, refersToField, unpack, unpackFields } from './pack.ts';
+import { running } from './process.ts';
 
 /** Stands for a value that is unpacked when it is first read. Most claims read few fields. */
 const stillPacked = Symbol('still packed');
@@ -16,6 +17,35 @@ export class Fields {
   readonly #written = new Set<string>();
   /** Objects that the author's code has held, and so can change in any turn. */
   readonly #shared = new Set<string>();
+  /** The fields whose packed value refers to an object in another field. */
+  readonly #referring = new Set<string>();
+  /** The first values, each packed on its own. */
+  #declared = new Map<string, string | null>();
+
+  /** Copies the first values, so that participants share nothing. One with code in it can't be copied. */
+  declare(fields: readonly [string, unknown][]): void {
+    const packed = packFields(fields, volatileFields.memory);
+    const copied = [...packed.keys()].filter((name) => !hasCode(packed.get(name)!));
+    const isLinked = copied.some((name) => refersToField(packed.get(name)!));
+    const copies = isLinked
+      ? unpackFields(copied, (name) => packed.get(name)!)
+      : new Map(copied.map((name) => [name, unpack(packed.get(name)!)]));
+    for (const [name, value] of fields) {
+      this.#values.set(name, copies.has(name) ? copies.get(name) : value);
+      this.#written.add(name);
+    }
+  }
+
+  /** Ends the declarations. */
+  seal(): void {
+    this.#declared = new Map(this.takeChanges());
+    for (const name of this.#referring) this.#declared.set(name, packGraph(this.peek(name)));
+    this.#link();
+  }
+
+  wasDeclared(name: string): boolean {
+    return this.#declared.has(name);
+  }
 
   names(): string[] {
     return [...this.#values.keys()].filter((name) => !Object.values(volatileFields).includes(name));
@@ -30,6 +60,11 @@ export class Fields {
     const value = this.peek(name);
     if (typeof value === 'object' && value !== null) this.#shared.add(name);
     return value;
+  }
+
+  /** The objects that the author's code has held. */
+  held(): unknown[] {
+    return [...this.#shared].map((name) => this.peek(name));
   }
 
   /** For callers that don't change the value. */
@@ -57,10 +92,17 @@ export class Fields {
   takeChanges(): FieldChange[] {
     const changes: FieldChange[] = [];
     if (this.#written.size + this.#shared.size === 0) return changes;
-    for (const name of new Set([...this.#written, ...this.#shared])) {
-      const json = this.#values.has(name) ? pack(this.peek(name)) : null;
-      if (json !== (this.#packed.get(name) ?? null)) changes.push([name, json]);
-      this.#packed.set(name, json);
+    const names = [...new Set([...this.#written, ...this.#shared])];
+    const present = names.filter((name) => this.#values.has(name));
+    const packed = packFields(
+      present.map((name) => [name, this.peek(name)]),
+      volatileFields.memory,
+    );
+    for (const name of names) {
+      const json = packed.get(name) ?? null;
+      if (json === (this.#packed.get(name) ?? null)) continue;
+      changes.push([name, json]);
+      this.#setPacked(name, json);
     }
     this.#written.clear();
     return changes;
@@ -68,14 +110,46 @@ export class Fields {
 
   /** Applies a change that has already been reported. */
   restore([name, json]: FieldChange): void {
-    this.#packed.set(name, json);
+    this.#setPacked(name, json);
     this.#shared.delete(name);
     if (json === null) this.#values.delete(name);
     else this.#values.set(name, stillPacked);
   }
 
-  /** Undoes what a claim has done to the objects that it read, such as sorting them. */
+  /** Resets what a crash erases: memory, the status, and any field that held a function or a promise. */
+  crash(saved: readonly FieldChange[]): void {
+    const isJudging = running().stage === 'judging';
+    const referring = [...this.#referring].map((name): FieldChange => [name, this.#packed.get(name)!]);
+    for (const [name, json] of new Map([...referring, ...saved])) {
+      const isLost = Object.values(volatileFields).includes(name) || hasCode(json ?? '');
+      if (!isLost && !isJudging && hasLostGetter(json ?? ''))
+        throw new TypeError(
+          `A getter in "${name}" can’t survive a crash. Make it read only this, in a class or a literal`,
+        );
+      if (!isLost) this.restore([name, json]);
+      else if (isJudging || this.#referring.has(name)) this.restore([name, this.#declared.get(name) ?? null]);
+    }
+    if (!isJudging) this.#link();
+  }
+
+  /** Prepares for a claim. It undoes what the last one has done to the objects that it read, such as sorting them. */
   revert(): void {
     for (const name of this.#shared) this.restore([name, this.#packed.get(name) ?? null]);
+    this.#link();
+  }
+
+  #setPacked(name: string, json: string | null): void {
+    this.#packed.set(name, json);
+    if (json !== null && refersToField(json)) this.#referring.add(name);
+    else this.#referring.delete(name);
+  }
+
+  /** Fields that share an object are unpacked together. A change through one changes the others. */
+  #link(): void {
+    if (this.#referring.size === 0) return;
+    for (const [name, value] of unpackFields(this.#referring, (name) => this.#packed.get(name)!)) {
+      this.#values.set(name, value);
+      this.#shared.add(name);
+    }
   }
 }

@@ -5,38 +5,41 @@ import { describeError } from '../errors.ts';
 import { assertReadsNoFirstValue, assertVariablesUnchanged } from './constants.ts';
 import { formatValue, labelOf } from './labels.ts';
 import { participants } from './participant.ts';
-import { emitEffect, running } from './process.ts';
+import { emitEffect, emptyReading, running } from './process.ts';
+import { sweep } from './sweep.ts';
+import { verdictOf } from './verdict.ts';
 
-export function judge({ updates, claim }: JudgeRequest): void {
+export function judge({ updates, claim, sinceMs }: JudgeRequest): void {
   const process = running();
   process.stage = 'judging';
   process.counts.turnsAtOnce = 0;
   for (const { who, changes, isCrash } of updates) {
-    const participant = participants().get(who)!;
-    if (isCrash) participant.crash(changes);
-    else for (const change of changes) participant.fields.restore(change);
+    const { fields } = participants().get(who)!;
+    if (isCrash) fields.crash(changes);
+    else for (const change of changes) fields.restore(change);
   }
-  for (const { fields } of participants().values()) fields.revert();
-  emitEffect({ type: 'judged', reading: evaluate(claim) });
+  const readings = sinceMs === undefined ? [evaluate(claim)] : sweep(sinceMs, () => evaluate(claim, true));
+  for (const reading of readings) emitEffect({ type: 'judged', reading });
 }
 
-function evaluate(index: number): ClaimReading {
+/** @param isTimed whether only the clock has moved since the last reading. */
+export function evaluate(index: number, isTimed = false): ClaimReading {
   const process = running();
   const { kind, line } = process.plan.claims[index]!;
-  const { values, missing } = (process.reading = { values: new Map<string, unknown>(), missing: [] });
-  const describeValues = (): string =>
-    labelOf([...values].map(([name, value]) => `${name} = ${formatValue(value ?? 'none')}`).join('; '));
+  const test = process.tests[index]!;
+  for (const { fields } of participants().values()) fields.revert();
+  const { values, missing } = (process.reading = emptyReading());
+  const describeValues = (): string => {
+    const all = isTimed ? [['Date.now()', Date.now()] as const, ...values] : [...values];
+    return labelOf(all.map(([name, value]) => `${name} = ${formatValue(value ?? 'none')}`).join('; '));
+  };
   process.line = line;
   try {
-    const result = process.tests[index]!();
-    if (result instanceof Promise) throw new TypeError('A claim reads fields directly. Remove its async and await');
-    if (typeof result === 'function' || Array.isArray(result))
-      throw new TypeError(
-        `A claim must be true or false, but this is ${Array.isArray(result) ? 'an array' : 'a function'}. Compare it with something`,
-      );
+    const result = test();
+    const verdict = verdictOf(result, test);
     assertVariablesUnchanged();
-    if (values.size === 0) assertReadsNoFirstValue(process.tests[index]);
-    return { holds: Boolean(result), read: !result || kind === 'bug' ? describeValues() : '', missing };
+    if (values.size === 0) assertReadsNoFirstValue(test);
+    return { ...verdict, read: !result || kind === 'bug' ? describeValues() : '', missing };
   } catch (thrown) {
     return {
       holds: false,

@@ -1,6 +1,10 @@
-/** Values as JSON text, for messages and for the snapshots that claims and restarts read. */
+/**
+ * Values as JSON text. A message is a tree of plain values, as on a network. The snapshots that claims and restarts read
+ * are graphs, which keep identity and accessors.
+ */
 
 import { intended } from '../errors.ts';
+import { capturedBy, defineAccessor, getterOf, setterOf, type AccessorContent } from './accessors.ts';
 import { perProcess, running } from './process.ts';
 
 export const notAwaited = 'This uses the result of a call before it has arrived. Put await before the call';
@@ -25,11 +29,12 @@ function lostFunction(): never {
 
 /** What JSON lacks is written as `{ $$: kind, of: content }`. */
 interface Tagged {
-  $$: keyof typeof revivers;
+  $$: keyof typeof leaves | keyof typeof containers | 'same' | 'accessor' | 'volatile';
   of?: unknown;
 }
 
-const revivers = {
+/** These hold no other value, and have no number. */
+const leaves = {
   undefined: (): undefined => undefined,
   number: Number,
   bigint: BigInt,
@@ -37,24 +42,58 @@ const revivers = {
   declared: (index: number) => declaredFunctions()[index],
   promise: () => new Promise(() => {}),
   participant: (id: string) => running().handles.get(id),
-  map: (entries: [unknown, unknown][]) => new Map(entries),
-  set: (values: unknown[]) => new Set(values),
-  date: (ms: number) => new Date(ms),
-  bytes: (bytes: number[]) => Buffer.from(bytes),
-  regExp: ([source, flags]: [string, string]) => new RegExp(source, flags),
-  object: (entries: [string, unknown][]) => Object.fromEntries(entries),
-  error: ([name, fields]: [string, object]) => instanceOf(name, Object.assign(intended(new Error()), fields)),
-  instance: ([name, fields]: [string, object]) => instanceOf(name, fields),
 };
 
-function instanceOf(name: string, fields: object): unknown {
-  const prototype = prototypes().get(name);
-  return prototype ? Object.setPrototypeOf(fields, prototype) : fields;
+type Entries = [string, unknown][];
+type Instance = [name: string, fields: object];
+
+/** Each is created before its content, which may refer to it. */
+const containers = {
+  map: {
+    create: () => new Map(),
+    fill: (map: Map<unknown, unknown>, entries: Entries) => entries.forEach(([key, value]) => map.set(key, value)),
+  },
+  set: {
+    create: () => new Set(),
+    fill: (set: Set<unknown>, values: unknown[]) => values.forEach((value) => set.add(value)),
+  },
+  date: { create: () => new Date(0), fill: (date: Date, ms: number) => date.setTime(ms) },
+  bytes: { create: (bytes: number[]) => Buffer.from(bytes) },
+  regExp: { create: ([source, flags]: [string, string]) => new RegExp(source, flags) },
+  object: {
+    create: () => ({}),
+    fill: (object: object, entries: Entries) => copyFields(object, Object.fromEntries(entries)),
+  },
+  error: {
+    create: ([name]: Instance) => instanceOf(name, intended(new Error())),
+    fill: (error: Error, [, fields]: Instance) => copyFields(error, fields),
+  },
+  instance: { create: ([name, fields]: Instance) => instanceOf(name, fields) },
+};
+
+interface Container {
+  create(content: unknown): object;
+  fill?(container: object, content: unknown): unknown;
 }
 
-const maxDepth = 24;
+const copyFields = (target: object, fields: object): object =>
+  Object.defineProperties(target, Object.getOwnPropertyDescriptors(fields));
 
-function encode(value: unknown, depth: number): unknown {
+function instanceOf(name: string, fields: object): object {
+  const prototype = prototypes().get(name);
+  return prototype ? (Object.setPrototypeOf(fields, prototype) as object) : fields;
+}
+
+/** Numbers the objects of a field in the order in which they are written, so that later places can refer to them. */
+interface Graph {
+  numbers: Map<object, number>;
+  /** Those of the fields that were packed before this one. */
+  earlier: Map<object, [field: string, number: number]> | undefined;
+}
+
+const maxDepth = { tree: 24, graph: 60 };
+
+function encode(value: unknown, depth: number, graph: Graph | undefined): unknown {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -66,7 +105,7 @@ function encode(value: unknown, depth: number): unknown {
     case 'symbol':
       throw new TypeError('A symbol can’t be stored or sent. Use a string');
     case 'object':
-      return value && encodeObject(value, depth + 1);
+      return value && encodeObject(value, depth + 1, graph);
     case 'function':
       return encodeFunction(value);
     default:
@@ -80,24 +119,42 @@ function encodeFunction(value: unknown): Tagged {
   return declared.includes(value) ? { $$: 'declared', of: declared.indexOf(value) } : { $$: 'function' };
 }
 
-function encodeObject(value: object, depth: number): unknown {
-  if (depth > maxDepth)
-    throw new TypeError('A value contains itself, or is nested too deeply. Refer to other objects by an id');
+function encodeObject(value: object, depth: number, graph: Graph | undefined): unknown {
+  const place = graph && (graph.numbers.get(value) ?? graph.earlier?.get(value));
+  if (place !== undefined) return { $$: 'same', of: place };
+  if (depth > (graph ? maxDepth.graph : maxDepth.tree))
+    throw new TypeError(
+      `${graph ? 'A value is' : 'A value contains itself, or is'} nested too deeply. Refer to other objects by an id`,
+    );
   if (Array.isArray(value)) {
+    graph?.numbers.set(value, graph.numbers.size);
     const items = [...(value as unknown[])];
     if (items.every(Number.isFinite)) return items;
     for (let index = 0; index < items.length; index++)
-      if (typeof items[index] !== 'string') items[index] = encode(items[index], depth);
+      if (typeof items[index] !== 'string') items[index] = encode(items[index], depth, graph);
     return items;
   }
-  const tagged = tagOf(value);
-  if (tagged) return { $$: tagged.$$, of: encode(tagged.of ?? null, depth) };
+  const tagged = tagOf(value, graph !== undefined);
+  if (!tagged || tagged.$$ in containers) graph?.numbers.set(value, graph.numbers.size);
+  if (tagged) return { $$: tagged.$$, of: encode(tagged.of ?? null, depth, graph) };
   const fields = Object.create(null) as Record<string, unknown>;
-  for (const key of Object.keys(value)) fields[key] = encode((value as typeof fields)[key], depth);
+  for (const key of Object.keys(value))
+    fields[key] =
+      graph && getterOf(value, key)
+        ? { $$: 'accessor', of: encode(accessorContent(value, key), depth, graph) }
+        : encode((value as typeof fields)[key], depth, graph);
   return fields;
 }
 
-function tagOf(value: object): Tagged | undefined {
+function accessorContent(owner: object, key: string): AccessorContent {
+  const get = getterOf(owner, key)!;
+  const captured = declaredFunctions().includes(get) ? undefined : capturedBy(get);
+  if (captured) return captured;
+  const isDeclared = encodeFunction(get).$$ === 'declared';
+  return isDeclared ? { get, set: setterOf(owner, key) } : { value: get.call(owner) };
+}
+
+function tagOf(value: object, keepsAccessors: boolean): Tagged | undefined {
   if (idOf(value)) return { $$: 'participant', of: idOf(value) };
   const prototype = Object.getPrototypeOf(value) as object | null;
   if (prototype === Object.prototype || prototype === null)
@@ -116,25 +173,86 @@ function tagOf(value: object): Tagged | undefined {
       'Claims can’t see inside a generator or a weak collection. Use a counter, a Map or a Set in a field',
     );
   const name = (value.constructor as { name: string } | undefined)?.name ?? '';
-  const fields: Record<string, unknown> = { ...value };
-  // Such a function is usually bound to this instance, and would ignore a copy.
-  for (const key in fields) if (typeof fields[key] === 'function') fields[key] = lostFunction;
   prototypes().set(name, prototype);
-  if (value instanceof Error)
-    return { $$: 'error', of: [name, { ...fields, name: value.name, message: value.message }] };
-  return { $$: 'instance', of: [name, fields] };
+  return { $$: value instanceof Error ? 'error' : 'instance', of: [name, instanceFields(value, keepsAccessors)] };
 }
 
-export function pack(value: unknown): string {
-  const json = JSON.stringify(encode(value, 0));
+function instanceFields(instance: object, keepsAccessors: boolean): object {
+  const fields: Record<string, unknown> = { ...instance };
+  for (const key in fields) {
+    if (keepsAccessors && getterOf(instance, key))
+      Object.defineProperty(fields, key, Object.getOwnPropertyDescriptor(instance, key)!);
+    // Such a function is usually bound to this instance, and would ignore a copy.
+    else if (typeof fields[key] === 'function') fields[key] = lostFunction;
+  }
+  if (!(instance instanceof Error)) return fields;
+  Object.assign(fields, { name: instance.name, message: instance.message });
+  if (running().setup.isLegacyReplay) return fields;
+  for (const key of ['cause', 'errors']) if (Object.hasOwn(instance, key)) fields[key] = Reflect.get(instance, key);
+  return fields;
+}
+
+function counted(json: string): string {
   running().turn.packed += json.length;
   return json;
+}
+
+/** As a tree: an object that occurs twice is written twice, and a getter is written as its value. */
+export const pack = (value: unknown): string => counted(JSON.stringify(encode(value, 0, undefined)));
+
+function graphJson(value: unknown, graph: Graph): string {
+  return JSON.stringify(encode(value, 0, running().setup.isLegacyReplay ? undefined : graph));
+}
+
+export const packGraph = (value: unknown): string =>
+  counted(graphJson(value, { numbers: new Map(), earlier: undefined }));
+
+/**
+ * Packs fields that may share objects. The first field that has an object holds it, and the others refer to that one.
+ * Those that a crash erases come last, so that no other refers to them.
+ *
+ * @param lastName the field that a crash erases even if it has no code.
+ */
+export function packFields(fields: readonly [string, unknown][], lastName: string): Map<string, string> {
+  const packed = new Map<string, string>();
+  const objects: [string, unknown][] = [];
+  for (const field of fields) {
+    if (typeof field[1] !== 'object' || running().setup.isLegacyReplay) packed.set(field[0], pack(field[1]));
+    else objects.push(field);
+  }
+  if (objects.length === 1) packed.set(objects[0]![0], packGraph(objects[0]![1]));
+  if (objects.length <= 1) return packed;
+  const earlier: Graph['earlier'] = new Map();
+  const erased: [string, unknown][] = [];
+  const add = (name: string, json: string, { numbers }: Graph): void => {
+    packed.set(name, counted(json));
+    if (packed.size < fields.length) numbers.forEach((number, object) => earlier.set(object, [name, number]));
+  };
+  for (const [name, value] of objects) {
+    const graph = { numbers: new Map<object, number>(), earlier };
+    const json = name === lastName ? undefined : graphJson(value, graph);
+    if (json === undefined || hasCode(json)) erased.push([name, value]);
+    else add(name, json, graph);
+  }
+  for (const [name, value] of erased) {
+    const graph = { numbers: new Map<object, number>(), earlier };
+    const json = graphJson(value, graph);
+    // Its code may be in an object that another field holds.
+    add(name, name === lastName || hasCode(json) ? json : `{"$$":"volatile","of":${json}}`, graph);
+  }
+  return packed;
 }
 
 const has = (json: string, kind: Tagged['$$']): boolean => json.includes(`{"$$":"${kind}"`);
 
 /** Functions and promises belong to one process, so only their places are packed. */
-export const hasCode = (json: string): boolean => has(json, 'function') || has(json, 'promise');
+export const hasCode = (json: string): boolean =>
+  json.includes('"$$"') && (has(json, 'function') || has(json, 'promise') || has(json, 'volatile'));
+
+export const refersToField = (json: string): boolean => json.includes('{"$$":"same","of":[');
+
+/** Whether it has a getter of which only the value could be packed. */
+export const hasLostGetter = (json: string): boolean => json.includes('{"$$":"accessor","of":{"value"');
 
 export function packMessage(value: unknown): string {
   const json = pack(value);
@@ -146,11 +264,58 @@ export function packMessage(value: unknown): string {
   return json;
 }
 
+/** The objects of one value by their numbers, and a way to those of other fields. */
+interface Unpacking {
+  objects: object[];
+  objectsOf?: (field: string) => object[];
+}
+
+/** Works in place, and numbers the objects as `encode` did. */
+function decode(node: unknown, unpacking: Unpacking): unknown {
+  if (typeof node !== 'object' || node === null) return node;
+  if ('$$' in node) return decodeTagged(node as Tagged, unpacking);
+  unpacking.objects.push(node);
+  const members = node as Record<string, unknown>;
+  for (const key of Object.keys(members)) {
+    const member = members[key] as Partial<Tagged> | null;
+    if (typeof member !== 'object' || member === null) continue;
+    if (member.$$ === 'accessor') defineAccessor(node, key, decode(member.of, unpacking) as AccessorContent);
+    else members[key] = decode(member, unpacking);
+  }
+  return node;
+}
+
+function decodeTagged({ $$: kind, of }: Tagged, unpacking: Unpacking): unknown {
+  if (kind in leaves) return (leaves[kind as keyof typeof leaves] as (content: unknown) => unknown)(of);
+  if (kind === 'volatile') return decode(of, unpacking);
+  if (kind === 'same')
+    return Array.isArray(of) ? unpacking.objectsOf!(of[0] as string)[of[1] as number] : unpacking.objects[of as number];
+  const { create, fill } = containers[kind as keyof typeof containers] as Container;
+  const container = create(of);
+  unpacking.objects.push(container);
+  const content = decode(of, unpacking);
+  fill?.(container, content);
+  return container;
+}
+
 export function unpack(json: string): unknown {
-  if (!json.includes('"$$"')) return JSON.parse(json);
-  return JSON.parse(json, (_, value: Partial<Tagged> | null) =>
-    value?.$$ ? (revivers[value.$$] as (content: unknown) => unknown)(value.of) : value,
-  );
+  return json.includes('"$$"') ? decode(JSON.parse(json), { objects: [] }) : JSON.parse(json);
+}
+
+/** @returns the values of the fields with these names, and of those that they refer to. */
+export function unpackFields(names: Iterable<string>, jsonOf: (name: string) => string): Map<string, unknown> {
+  const values = new Map<string, unknown>();
+  const numbered = new Map<string, object[]>();
+  function objectsOf(name: string): object[] {
+    if (!numbered.has(name)) {
+      const objects: object[] = [];
+      numbered.set(name, objects);
+      values.set(name, decode(JSON.parse(jsonOf(name)), { objects, objectsOf }));
+    }
+    return numbered.get(name)!;
+  }
+  for (const name of names) objectsOf(name);
+  return values;
 }
 
 /** A value with code in it can't be copied, and is returned as it is. */

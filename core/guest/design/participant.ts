@@ -1,15 +1,10 @@
-import {
-  designLimits,
-  volatileFields,
-  type DesignColumn,
-  type FieldChange,
-} from '../../machines/program/design-protocol.ts';
+import { designLimits, volatileFields, type DesignColumn } from '../../machines/program/design-protocol.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { sendCall, type CallHandler } from './calls.ts';
 import { noteFirstValues } from './constants.ts';
 import { Fields } from './fields.ts';
 import { callLabel, labelOf, optionalLabel } from './labels.ts';
-import { hasCode, idKey } from './pack.ts';
+import { idKey } from './pack.ts';
 import { assertDeclaring, assertParticipant, perProcess, running, type AuthorFunction } from './process.ts';
 import { commandLabel, commandReply, execute, parseCommand, removeKey, storeVerbs } from './store.ts';
 
@@ -72,17 +67,18 @@ export class GuestParticipant {
   /** What the author's code holds. */
   readonly handle: object;
   readonly #getters = new Map<string, AuthorFunction>();
-  #declared = new Map<string, string | null>();
 
   constructor(column: DesignColumn, body: object) {
     this.column = column;
     this.fields.setCopy(volatileFields.memory, {});
+    const fields: [string, unknown][] = [];
     for (const [name, member] of Object.entries(membersOf(body))) {
       if (member.set) throw new TypeError(`A participant can’t have a setter. Make "${name}" a method`);
       if (member.get) this.#getters.set(name, member.get);
       else if (typeof member.value === 'function') this.methods.set(name, member.value as AuthorFunction);
-      else this.fields.setCopy(fieldName(name), member.value);
+      else fields.push([fieldName(name), member.value]);
     }
+    this.fields.declare(fields);
     const isField = (key: string | symbol): key is string =>
       typeof key === 'string' && this.#isLocal() && this.fields.has(key);
     this.handle = new Proxy(
@@ -98,24 +94,9 @@ export class GuestParticipant {
     );
   }
 
-  /** Ends the declarations. */
-  seal(): void {
-    this.#declared = new Map(this.fields.takeChanges());
-  }
-
-  /** Resets what a crash erases: memory, the status, and any field that held a function or a promise. */
-  crash(saved: readonly FieldChange[]): void {
-    for (const [name, json] of saved) {
-      const isLost = Object.values(volatileFields).includes(name) || hasCode(json ?? '');
-      const declared = this.#declared.get(name) ?? null;
-      if (!isLost) this.fields.restore([name, json]);
-      else if (running().stage === 'judging') this.fields.restore([name, declared]);
-    }
-  }
-
   /** Whether `participant.key` means anything. */
   knows(key: string): boolean {
-    const isField = this.fields.has(key) || this.#declared.has(key) || this.#getters.has(key);
+    const isField = this.fields.has(key) || this.fields.wasDeclared(key) || this.#getters.has(key);
     return isField || this.methods.has(key) || this.#isCommand(key) || ['name', 'status', 'memory'].includes(key);
   }
 
@@ -178,6 +159,7 @@ export class GuestParticipant {
     const { stage, reading, line } = running();
     if (stage !== 'judging') return value;
     reading.values.set(`${this.column.name}’s ${name}`, value);
+    if (isKey) reading.keyValues.push(value);
     if (!this.knows(name) && !this.#assigns(name))
       reading.missing.push({ who: this.column.id, name, isKey, line, known: this.fields.names().slice(0, 20) });
     return value;

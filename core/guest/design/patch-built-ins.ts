@@ -1,6 +1,8 @@
+import { guestConsole } from '../console.ts';
 import { intended } from '../errors.ts';
+import { labelOf } from './labels.ts';
 import { notAwaited } from './pack.ts';
-import { inScope, running, type AuthorFunction } from './process.ts';
+import { inScope, mark, running, type AuthorFunction } from './process.ts';
 
 /** How a design's built-in objects differ from an exercise's. */
 export function patchBuiltIns(): void {
@@ -22,6 +24,14 @@ export function patchBuiltIns(): void {
     } catch (error) {
       throw error instanceof SyntaxError ? intended(error) : error;
     }
+  };
+  const { assert } = guestConsole;
+  guestConsole.assert = (holds, ...values) => {
+    assert(holds, ...values);
+    if (holds || running().setup.isLegacyReplay) return;
+    const text = labelOf(values.map((value) => labelOf(value)).join(' '));
+    if (running().stage === 'judging') throw new Error(`An assertion in this claim fails${text && `: ${text}`}`);
+    mark({ is: 'failedAssertion', text });
   };
   // Arithmetic on a promise would quietly give NaN.
   Reflect.defineProperty(Promise.prototype, Symbol.toPrimitive, {

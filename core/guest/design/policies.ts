@@ -135,7 +135,7 @@ function waitsOf(options: Record<string, unknown>, tries: number): Pick<RetrySet
   if (typeof wait !== 'function') return { backoff: backoffOf(options) };
   if ((factor ?? maxWait ?? jitter) !== undefined)
     throw new TypeError('If wait is a function, give no factor, maxWait or jitter');
-  if (!running().setup.listsWaits) return { backoff: { kind: 'none' }, asksForWaits: true };
+  if (!running().setup.isLegacyReplay) return { backoff: { kind: 'none' }, asksForWaits: true };
   const delaysMs = Array.from({ length: tries - 1 }, (_, index) => parseTime((wait as AuthorFunction)(index + 1)));
   return { backoff: { kind: 'listed', delaysMs } };
 }

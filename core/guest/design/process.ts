@@ -31,8 +31,18 @@ export interface DesignProcess extends GuestProcess {
   readonly opening: { mark: DesignMark; line: number }[];
   /** What the author's code holds of each column, by id. */
   readonly handles: Map<string, object>;
-  /** What the claim that is being judged has read, and failed to find. */
-  reading: { values: Map<string, unknown>; missing: MissingName[] };
+  /** Of the claim that is being judged. */
+  reading: {
+    /** What it has read, by a name for the author. */
+    values: Map<string, unknown>;
+    /** The values of the store keys among them. */
+    keyValues: unknown[];
+    missing: MissingName[];
+    /** For each comparison, its left side minus its right. */
+    gaps: number[];
+    /** The left sides of comparisons whose right side is being evaluated. */
+    leftSides: unknown[];
+  };
   turn: {
     tasks: Map<string, TaskState>;
     cleared: string[];
@@ -52,6 +62,14 @@ export const emptyTurn = (): DesignProcess['turn'] => ({
   packed: 0,
   calls: new Map(),
   sleeps: new Set(),
+});
+
+export const emptyReading = (): DesignProcess['reading'] => ({
+  values: new Map(),
+  keyValues: [],
+  missing: [],
+  gaps: [],
+  leftSides: [],
 });
 
 /** Tells the host of every timer that is cleared, so that a run doesn't wait for it. */
@@ -75,7 +93,7 @@ export function newDesignProcess(setup: DesignSetup): DesignProcess {
     tests: [],
     opening: [],
     handles: new Map(),
-    reading: { values: new Map(), missing: [] },
+    reading: emptyReading(),
     turn: emptyTurn(),
     locals: new Map(),
   };

@@ -20,7 +20,7 @@ export function markDecisive(source: DiagramSource, rows: DraftRow[]): void {
   for (const result of decided) {
     const { claim, seq } = result;
     if (seq === undefined) continue;
-    const found = rowOfStep(rows, seq);
+    const found = result.atMs === undefined ? rowOfStep(rows, seq) : undefined;
     const draft = found ?? changeNote(source, result, seq);
     if (!found) rows.push(draft);
     const subject = decided.length > 1 ? `“${claim.text}”` : 'The claim';
@@ -44,7 +44,9 @@ function rowOfStep(rows: readonly DraftRow[], seq: number): DraftRow | undefined
   return notes.find(({ row }) => row.look === 'bad') ?? request ?? notes[0] ?? reply;
 }
 
-function changeNote({ records, effects }: DiagramSource, { claim, read }: ClaimResult, seq: number): DraftRow {
+function changeNote({ records, effects }: DiagramSource, { claim, read, atMs }: ClaimResult, seq: number): DraftRow {
+  if (atMs !== undefined)
+    return noteAt({ who: narrator, atMs, seq: seq + 0.999, line: claim.line }, 'plain', 'Time passes');
   const turn = effects('turnEnded').find((each) => Math.floor(each.seq) === seq);
   const fields = (turn?.changes ?? []).map(([name]) => name.replace('\0', ''));
   const point = { ...pointOf(records[seq]!), line: turn?.line || claim.line };

@@ -66,6 +66,7 @@ function verdictsOf({ plan, simulated, asWritten: real, isStopped }: RealCase): 
   });
   const implied = [
     row('Nobody waits for ever.', (run) => (isStopped && run === real ? undefined : hangsOf(run).length === 0)),
+    row('No assertion fails.', ({ claims }) => !claims.some(({ claim }) => claim.isAssertion)),
     row('The code runs to its end.', ({ error }) => !error),
   ];
   return [

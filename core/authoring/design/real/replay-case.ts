@@ -1,16 +1,20 @@
-import type { Actor, Actors } from '../../../kernel/actor.ts';
+import type { Actors } from '../../../kernel/actor.ts';
 import { replayer } from '../../../kernel/replay.ts';
-import type { ParticipantInput } from '../../../machines/program/participant.ts';
 import { ProgramError } from '../../sandbox/program-error.ts';
-import { textOf } from '../../../trace/fields.ts';
 import { isSameJson } from '../../../trace/ndjson.ts';
 import type { TraceRecord, Typed } from '../../../trace/record.ts';
-import { codeEffects } from '../code-effects.ts';
 import type { DesignCase } from '../design.ts';
 
 /** Runs the code again on the recorded events. @returns the index of the first record that it doesn't produce, or -1. */
 export function firstAltered(source: DesignCase, version: string, records: readonly TraceRecord[]): number {
-  const replay = replayer(asRecorded(source.freshActors(), records), version);
+  const altered = firstMismatch(source.freshActors(false), version, records);
+  // A trace's header doesn't say which release wrote it.
+  const legacy = altered < 0 ? altered : firstMismatch(source.freshActors(true), version, records);
+  return legacy < 0 ? legacy : Math.max(altered, legacy);
+}
+
+function firstMismatch(actors: Actors, version: string, records: readonly TraceRecord[]): number {
+  const replay = replayer(actors, version);
   return records.map(withoutIdlePauses()).findIndex((record) => {
     try {
       return !isSameJson(replay.foreseen() ?? replay.next(record), record);
@@ -19,22 +23,6 @@ export function firstAltered(source: DesignCase, version: string, records: reado
       return true;
     }
   });
-}
-
-/** If a trace lists the results of a `wait` function in advance, its replay has to do so too. */
-function asRecorded(actors: Actors, records: readonly TraceRecord[]): Actors {
-  const listsWaits = records
-    .flatMap(codeEffects)
-    .some(
-      (effect) =>
-        effect.type === 'spawn' && effect.kind === 'retry' && textOf(effect.settings?.backoff, 'kind') === 'listed',
-    );
-  if (!listsWaits) return actors;
-  const entries = Object.entries(actors).map(([address, actor]): [string, Actor] => {
-    const input = actor.input as ParticipantInput;
-    return [address, { ...actor, input: { ...input, setup: { ...input.setup, listsWaits } } }];
-  });
-  return Object.fromEntries(entries);
 }
 
 /** A replay thaws a process at the end of every pause. This disarms the end of one that overlaps another pause or a crash. */

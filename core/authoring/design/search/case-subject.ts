@@ -99,7 +99,7 @@ export class CaseSubject implements RaceSubject {
     const { ending, records, claims } = judgement.run;
     if (ending !== 'endless') return judgement;
     // An endless design would be refused, so the run ends soon after its claim.always fails.
-    const failedAtMs = records[claims[0]!.seq ?? 0]!.atMs - preludeMs;
+    const failedAtMs = (claims[0]!.atMs ?? records[claims[0]!.seq ?? 0]!.atMs) - preludeMs;
     return this.#judge(harmful, this.#play(harmful, Math.floor(Math.max(0, failedAtMs) / 100 + 1) * 100)) as BrokenRun;
   }
 

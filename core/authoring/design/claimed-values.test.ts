@@ -1,0 +1,180 @@
+import { describe, expect, test } from 'vitest';
+import { designOf } from './fixtures/design-of.ts';
+import { searchOf } from './fixtures/search-of.ts';
+
+const crash = "at('1s', () => fault.kill(db, { restartAfter: 1 }));";
+
+describe('a claim and a restarted participant see what the code saw', () => {
+  // Each has the fields, a step before the crash, a step after it, and what is true in the end.
+  test.each<[string, string, string, string, string]>([
+    [
+      'one object twice in a list',
+      'all: []',
+      'me.all.push(r, r)',
+      'me.all[0].n++',
+      'me.all[1].n === 1 && new Set(me.all).size === 1',
+    ],
+    [
+      'one object in two fields',
+      'byId: {}, all: []',
+      'me.all.push(me.byId[7] = r)',
+      'me.byId[7].n++',
+      'me.all[0].n === 1',
+    ],
+    [
+      'two fields with one first value',
+      'x: row, y: [row]',
+      'me.x.n++',
+      'me.y[0].n++',
+      'me.x.n === 2 && me.y[0] === me.x',
+    ],
+    ['a field that was never written', 'x: { n: 0 }', 'me.y = me.x', 'me.y.n++', 'me.x.n === 1 && me.x === me.y'],
+    [
+      'an object that moves within its field',
+      'all: []',
+      'me.all.push(r); me.last = r',
+      'me.all.unshift({}); me.all[1].n++',
+      'me.last === me.all[1] && me.last.n === 1',
+    ],
+    ['an object whose first field drops it', 'x: row, y: row', 'me.x.n++', 'delete me.x; me.y.n++', 'me.y.n === 2'],
+    [
+      'a cycle',
+      '',
+      'r.next = { next: r }; me.ring = r',
+      'me.ring.next.next.n++',
+      'me.ring.n === 1 && me.ring.next.next === me.ring',
+    ],
+    [
+      'the keys of a Map and a Set',
+      'map: new Map(), set: new Set()',
+      'me.map.set(r, me.map); me.set.add(r); me.r = r',
+      'me.r.n++',
+      'me.map.get(me.r) === me.map && me.set.has(me.r)',
+    ],
+    [
+      'instances, dates and errors',
+      '',
+      'const t = new Till(); t.self = t; me.x = [new Date(5), new Error("no", { cause: t }), me, t]; me.y = [...me.x]',
+      'me.y[3].n++',
+      'me.x.every((each, i) => each === me.y[i]) && me.x[1].cause.self.left === 0 && +me.x[0] === 5',
+    ],
+    [
+      'a declared getter',
+      'item: { sold: 0, get left() { return max - this.sold; } }',
+      'me.item.sold++',
+      'me.item.sold++',
+      'me.item.left === 3',
+    ],
+    ['a getter that names its own object', 'named', 'me.named.n++', 'me.named.n++', 'me.named.twice === 4'],
+    [
+      'a getter that names its participant',
+      'n: 0, item: { get n() { return db.n; } }',
+      'me.n++',
+      'me.n++; me.item',
+      'me.item.n === 2',
+    ],
+    [
+      'a getter that is made later',
+      '',
+      'me.item = { sold: 1, get left() { return max - this.sold; } }',
+      'me.item.sold++',
+      'me.item.left === 3',
+    ],
+    [
+      'a getter over local variables',
+      '',
+      'const k = 2; me.r = r; me.item = { get n() { return k * r.n; } }',
+      'me.r.n++',
+      'me.item.n === 2',
+    ],
+    [
+      'a setter',
+      '',
+      'let n = 1; me.item = { get n() { return n; }, set n(to) { n = 2 * to; } }',
+      'me.item.n = 2',
+      'me.item.n === 4',
+    ],
+    [
+      'a getter that reads the clock',
+      '',
+      'me.lease = { get isOver() { return Date.now() > 1500; } }',
+      '',
+      'me.lease.isOver',
+    ],
+    [
+      'a field that shares with memory',
+      'memory: { all: [] }',
+      'me.memory.all.push(r); me.r = r',
+      'me.r.n++',
+      'me.r.n === 1 && me.memory.all.length === 0',
+    ],
+    [
+      'memory that starts as a field does',
+      'x: row, memory: { row }',
+      'me.memory.row.n++',
+      'me.x.n++',
+      'me.x.n === 2 && me.memory.row.n === 0',
+    ],
+    [
+      'a field that shares with callbacks',
+      'waits: [], more: []',
+      'me.waits.push({ r, done() {} }); me.more.push(me.waits[0]); me.r = r',
+      'me.r.n++',
+      'me.r.n === 1 && me.waits.length + me.more.length === 0',
+    ],
+  ])('%s', async (_, fields, before, after, fact) => {
+    const { findings } = await designOf(`
+      const max = 5, row = { n: 0 }, named = { n: 0, get twice() { return 2 * named.n; } };
+      class Till { n = 0; get left() { return 1 - this.n; } }
+      const db = participant('DB', { ${fields} });
+      const isSo = (me) => ${fact};
+      at(0, db, (me) => { const r = { n: 0 }; ${before} });
+      ${crash}
+      at('2s', db, (me) => { ${after}; console.assert(isSo(me)); });
+      claim('It is so.', () => isSo(db));`);
+    expect(findings).toEqual([]);
+  });
+});
+
+test('two participants that start with one object get a copy each', async () => {
+  const { findings } = await designOf(`const row = { n: 0 };
+    const a = participant('A', { row }), b = participant('B', { row });
+    at(0, a, (me) => me.row.n++); claim('', () => a.row.n === 1 && b.row.n === 0);`);
+  expect(findings).toEqual([]);
+});
+
+test('a getter that captures a function is refused only at a crash', async () => {
+  const source = `const db = participant('DB');
+    at(0, db, (me) => { const one = () => 1; me.item = { get n() { return one(); } }; });
+    claim('', () => db.item.n === 1);`;
+  expect((await designOf(source)).findings).toEqual([]);
+  await expect(designOf(source + crash)).rejects.toThrow('A getter in "item" can’t survive a crash');
+});
+
+test('a mistake in a getter has its line', async () => {
+  const source = `const db = participant('DB', { row: null, item: {
+    get n() { return this.row.n; } }, });
+    at(0, db, (me) => note(me.item.n));`;
+  await expect(designOf(source)).rejects.toMatchObject({ line: 2 });
+});
+
+test('an error keeps its cause in a reply', async () => {
+  const { findings } = await designOf(`
+    const db = participant('DB', { save() { throw new Error('failed', { cause: new RangeError('full') }); } });
+    const app = participant('App');
+    at(0, app, (me) => db.save().catch(({ cause }) => (me.why = cause.message)));
+    claim('', () => app.why === 'full');`);
+  expect(findings).toEqual([]);
+});
+
+describe('a false console.assert', () => {
+  const shop = (second: string) => `const db = participant('DB', { n: 1, left() { return this.n; },
+    take() { console.assert(--this.n >= 0, 'oversold by', -this.n); } });
+    const buy = async () => (await db.left()) > 0 && db.take();
+    at(0, participant('A'), buy); at(${second}, participant('B'), buy);`;
+  const finding = { kind: 'claim', line: 2, message: 'This assertion fails: “oversold by 1”' };
+
+  test('fails the run', async () => expect((await designOf(shop('0'))).findings).toEqual([finding]));
+  test('is found by the search', async () =>
+    expect((await searchOf(shop("'1s'"))).counterexample).toMatchObject(finding));
+});

@@ -1,0 +1,82 @@
+import { describe, expect, test } from 'vitest';
+import { designOf } from './fixtures/design-of.ts';
+import { diagramOf } from './fixtures/transcript.ts';
+
+describe('a claim that reads the clock', () => {
+  const design = (claim: string) => `const graceMs = 5 * 1000;
+    const auth = participant('Auth', { revokedAt: null, until: 30000, get isOver() { return Date.now() >= this.until; } });
+    const isWithin = (fromMs, toMs) => Date.now() >= fromMs && Date.now() <= toMs;
+    at('1s', auth, (me) => { me.revokedAt = Date.now(); note('Revokes'); });
+    runUntil('1h');
+    ${claim}`;
+
+  test.each([
+    ['auth.revokedAt === null || Date.now() < auth.revokedAt + graceMs || auth.isOver', 6000],
+    ['!isWithin(123456, 123456)', 123456],
+    ['Date.now() !== 3 * graceMs + 7', 15007],
+    ['Math.floor(Date.now() / 1000) !== 77', 77000],
+    ['Math.abs(Date.now() - auth.until) > 2', 29998],
+    ['(Date.now() - 1000) * 0.25 <= 100 || Date.now() > 1402', 1401],
+    ['!(new Date() > new Date(400) && Date.now() < 402)', 401],
+    ['Date.now() % 1800000 < 1000000 || Date.now() > 3000000', 1000000],
+  ])('is false between events: %s', async (claim, atMs) => {
+    const { findings } = await designOf(design(`claim.always('It holds.', () => ${claim});`));
+    expect(findings).toMatchObject([{ message: expect.stringMatching(`Here, Date.now\\(\\) = ${atMs}\\b`) }]);
+  });
+
+  test('holds if one period ends just as the other begins', async () => {
+    const { findings } = await designOf(design("claim.always('', () => !(isWithin(0, 29999) && auth.isOver));"));
+    expect(findings).toEqual([]);
+  });
+
+  test.each(['claim.always', 'claim'])('is marked at its own time in the picture: %s', async (claim) => {
+    const { rows } = await diagramOf(design(`${claim}('It holds.', () => !auth.isOver);`));
+    expect(rows.filter(({ decisive }) => decisive !== undefined)).toMatchObject([{ text: 'Time passes', atMs: 30000 }]);
+  });
+});
+
+describe('a claim that returns no boolean', () => {
+  const design = (claim: string, kind = 'claim') =>
+    designOf(`const redis = store('Redis', { owner: 'app' });
+    const db = participant('DB', { n: 1, count: 0, state: 'pending', receipt: null, result: null, rows: [{ id: 1 }], byId: {} });
+    at(0, db, (me) => {
+      Object.assign(me, { n: 2, count: 2, state: 'failed', receipt: 'r1', result: { ok: false }, byId: { 7: { id: 7 } } });
+    });
+    ${kind}('It holds.', () => ${claim});`);
+
+  test.each([
+    '({ ok: db.n < 0 })',
+    "db.n < 0 || 'failed'",
+    "db.state !== 'failed' || 'failed'",
+    'db.state',
+    'db.n',
+    'db.n + db.count',
+    'db.rows.indexOf(7)',
+    'db.result',
+    'new Set(db.rows)',
+    'new Error(db.state)',
+  ])('is refused if it could hardly be falsy: %s', (claim) =>
+    expect(design(claim)).rejects.toMatchObject({ line: 6, message: expect.stringContaining('must be true or false') }),
+  );
+
+  test.each(['db && db.count', 'db.receipt', 'db.byId[7]'])('passes if a value has arrived: %s', async (claim) => {
+    expect((await design(claim)).findings).toEqual([]);
+  });
+
+  test.each(["redis.get('owner')", 'db.rows.find(({ id }) => id === 1)', 'db.rows.filter(({ id }) => id).length'])(
+    'passes if it finds what could be missing: %s',
+    async (claim) => expect((await design(claim, 'claim.always')).findings).toEqual([]),
+  );
+
+  test('is false if it is falsy', async () => {
+    expect((await design('db.rows.find(({ id }) => id === 2)')).findings).toMatchObject([{ kind: 'claim' }]);
+  });
+});
+
+test('a claim that compares two participants’ copies of an object is refused', async () => {
+  const source = `const pool = participant('Pool', { conn: { id: 1 }, borrow() { return this.conn; } });
+    const a = participant('A'), b = participant('B');
+    at(0, [a, b], async (me) => { me.conn = await pool.borrow(); });
+    claim.always('No connection is lent twice.', () => !a.conn || a.conn !== b.conn);`;
+  await expect(designOf(source)).rejects.toThrow('A and B each have their own copy');
+});

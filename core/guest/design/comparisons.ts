@@ -1,0 +1,38 @@
+/** Watches the comparisons that a claim makes. */
+
+import { participants } from './participant.ts';
+import { idOf, packGraph } from './pack.ts';
+import { running } from './process.ts';
+import { valuesIn } from './values-in.ts';
+
+export function noteLeftSide<T>(left: T): T {
+  const { stage, reading } = running();
+  if (stage === 'judging') reading.leftSides.push(left);
+  return left;
+}
+
+export function noteRightSide<T>(right: T, isEquality: boolean): T {
+  const { stage, reading } = running();
+  if (stage !== 'judging') return right;
+  const left = reading.leftSides.pop();
+  reading.gaps.push(numberOf(left) - numberOf(right));
+  if (isEquality && left !== right && isData(left) && isData(right)) assertNoCopies(left, right);
+  return right;
+}
+
+const numberOf = (value: unknown): number =>
+  typeof value === 'number' ? value : value === null || value instanceof Date ? Number(value) : NaN;
+
+const isData = (value: unknown): value is object => typeof value === 'object' && value !== null && !idOf(value);
+
+/** Every message is a copy, so `===` is false even for what the author thinks of as one object. */
+function assertNoCopies(left: object, right: object): void {
+  if (packGraph(left) !== packGraph(right)) return;
+  const [one, other] = [left, right].map((object) =>
+    [...participants().values()].find(({ fields }) => valuesIn(fields.held()).has(object)),
+  );
+  if (one && other && one !== other)
+    throw new TypeError(
+      `${one.column.name} and ${other.column.name} each have their own copy of this object, so they are never the same. Compare an id`,
+    );
+}
