@@ -1,4 +1,4 @@
-"""Draws the fences named `zootrope` or `js zootrope`, for MkDocs 1.4 or newer. In mkdocs.yml:
+"""Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for MkDocs 1.4 or newer. In mkdocs.yml:
 
 hooks: [node_modules/zootrope/core/node/mkdocs_hook.py]
 

@@ -15,7 +15,7 @@ interface Node {
   data?: object;
 }
 
-/** Draws the fences named `zootrope` or `js zootrope`, for remark and what is built on it: `remarkPlugins: [zootrope]`. */
+/** Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for remark and what is built on it: `remarkPlugins: [zootrope]`. */
 export default function zootrope(options?: FenceOptions) {
   return (tree: object, { path = 'page', data = {} }: { path?: string | undefined; data?: object }): void => {
     // Docusaurus names its compiler. Its pages are modules, and React before 19 doesn't run a script element that it renders.

@@ -12,7 +12,7 @@ interface Code {
   position?: { start: { line: number } } | undefined;
 }
 
-/** Draws the fences named `zootrope` or `js zootrope`, for Sätteri, Astro 7’s Markdown processor: `mdastPlugins: [zootrope()]`. */
+/** Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for Sätteri, Astro 7’s Markdown processor: `mdastPlugins: [zootrope()]`. */
 export default function zootrope(options?: FenceOptions) {
   return {
     name: 'zootrope',

@@ -1,6 +1,6 @@
 /** Turns the bytes of a file into text, however an editor or a shell saved it. */
 import { joined } from '../zk/frames.ts';
-import { decodeUtf8Loosely } from '../zk/utf8.ts';
+import { decodeUtf8Loosely, decodeUtf8With, encodeUtf8 } from '../zk/utf8.ts';
 
 interface Encoding {
   /** How many of the bytes make whole characters; the others wait for the next piece. */
@@ -76,6 +76,19 @@ export function* decodePieces(pieces: Iterable<Uint8Array>): Generator<string> {
 /** The same for a whole file. */
 export function decodeText(bytes: Uint8Array): string {
   return [...decodePieces([bytes])].join('');
+}
+
+/** What Windows-1252 has from 0x80 to 0x9f. Its other bytes are Latin-1, and so their own code points. */
+const windows1252 = '€\uFFFD‚ƒ„…†‡ˆ‰Š‹Œ\uFFFDŽ\uFFFD\uFFFD‘’“”•–—˜™š›œ\uFFFDžŸ';
+
+/** As `decodeText`, for a file that a person wrote: bytes that aren't UTF-8 are read as Windows-1252, which includes Latin-1. */
+export function decodeWrittenText(bytes: Uint8Array): string {
+  const text = decodeText(bytes);
+  // A zero marks a binary file, which isn't worth a second pass.
+  if (text.includes('\0') || !text.includes('\uFFFD') || encodingOf(bytes) !== 'utf8') return text;
+  const characterOf = (byte: number): string => windows1252[byte - 0x80] ?? String.fromCharCode(byte);
+  const repaired = decodeUtf8With(bytes, (from, to) => Array.from(bytes.subarray(from, to), characterOf).join(''));
+  return decodeText(encodeUtf8(repaired));
 }
 
 /** No line of a trace or log comes near this, but a binary file may have no line end at all. */

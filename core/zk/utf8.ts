@@ -65,13 +65,21 @@ export function decodeUtf8Loosely(bytes: Uint8Array, from = 0, to = bytes.length
   return decode(bytes, from, to, () => '\ufffd');
 }
 
+/** Lets the caller say what each malformed sequence means. */
+export function decodeUtf8With(bytes: Uint8Array, replacement: Replacement): string {
+  return decode(bytes, 0, bytes.length, replacement);
+}
+
+/** Gets the range of a malformed sequence, counted from the start of the decoded bytes. */
+type Replacement = (from: number, to: number) => string;
+
 /** ASCII is converted in runs of this length. Appending single characters would build a long rope. */
 const maxAsciiRun = 256;
 
 /** A reused buffer of code units: a fresh list would be several times as large as the text. */
 const units: number[] = [];
 
-function decode(bytes: Uint8Array, from: number, to: number, replacement: (at: number) => string): string {
+function decode(bytes: Uint8Array, from: number, to: number, replacement: Replacement): string {
   if (native) {
     const text = native(bytes, from, to);
     if (!text.includes('\ufffd')) return text;
@@ -89,8 +97,10 @@ function decode(bytes: Uint8Array, from: number, to: number, replacement: (at: n
     const lead = bytes[at] ?? 0;
     const form = forms.find(({ from, to }) => from <= lead && lead <= to);
     const length = form ? wellFormed(bytes, at, to, form) : 0;
-    text += form && length === form.bytes ? String.fromCodePoint(pointAt(bytes, at, form)) : replacement(at - from);
-    at += Math.max(length, 1);
+    const next = at + Math.max(length, 1);
+    const isValid = form && length === form.bytes;
+    text += isValid ? String.fromCodePoint(pointAt(bytes, at, form)) : replacement(at - from, next - from);
+    at = next;
   }
   return text;
 }

@@ -14,6 +14,7 @@ import { turnCache } from './turn-cache.ts';
  * Runs every case as written, and judges it.
  *
  * @param sandbox opened for a design, and used for no other.
+ * @param source JavaScript, as `designJavaScript` gives it.
  * @throws {ProgramError} if the code has a mistake or exceeds a limit.
  */
 export function loadDesign(sandbox: Sandbox, source: string): Design {

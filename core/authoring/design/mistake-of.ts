@@ -1,5 +1,6 @@
 import { designNames } from '../../machines/program/design-protocol.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
+import { codePointOf } from '../sandbox/syntax-message.ts';
 import type { DesignDiagnostic } from './design.ts';
 
 const hostNames = [
@@ -17,14 +18,15 @@ const hostNames = [
 
 /** Adds a remedy to an error of QuickJS's own. The guest's errors already have one. */
 export function mistakeOf({ line, message }: DesignDiagnostic): DesignDiagnostic {
-  // The client's messages in the sandbox name only the request, and stored traces rely on that.
-  if (message === 'delete /') return { line, message: 'ZooKeeper’s root can’t be deleted. Name a znode below it.' };
   const sentence = /[.?]$/.test(message) ? message : `${message}.`;
   const remedy = remedyFor(message);
   return { line, message: remedy === undefined ? sentence : `${sentence} ${remedy}` };
 }
 
 function remedyFor(message: string): string | undefined {
+  // JavaScript allows a zero-width joiner in a name.
+  const joiner = /[\u200C\u200D](?=[\w$]*'? is not )/.exec(message)?.[0];
+  if (joiner) return `The name has an invisible character, ${codePointOf(joiner)}. Retype it.`;
   const unknown = /^'?([\w$]+)'? is not defined$/.exec(message)?.[1];
   if (unknown !== undefined) {
     if (hostNames.includes(unknown))

@@ -12,12 +12,12 @@
  */
 
 import {
+  getLineInfo,
   parse,
   type AnyNode,
   type CallExpression,
   type Function as FunctionNode,
   type Node,
-  type Position,
   type Program,
 } from 'acorn';
 import { full } from 'acorn-walk';
@@ -28,15 +28,14 @@ import type { ProgramSource } from '../../trace/record.ts';
 import { accessorCopies } from './accessor-copies.ts';
 import { designWraps } from './design-wraps.ts';
 import { ProgramError } from './program-error.ts';
+import { syntaxMessage, type ParseFailure } from './syntax-message.ts';
 import { lineOf, type Wrap } from './wrap.ts';
 
 export type ProgramKind = 'exercise' | 'design';
 
 /** @throws {ProgramError} if the code is too long, doesn't parse, or uses what the sandbox lacks. */
 export function instrument(source: string, part: keyof ProgramSource, kind: ProgramKind = 'exercise'): string {
-  const { characters } = kind === 'design' ? designLimits : programLimits;
-  if (source.length > characters)
-    throw new ProgramError(`The code is too long: the limit is ${formatCount(characters)} characters.`, part);
+  checkLength(source, part, kind);
   const program = parseProgram(source, part, kind);
   const extraWraps = kind === 'design' ? designWraps(program) : undefined;
   const accessors = kind === 'design' ? accessorCopies(program) : undefined;
@@ -58,10 +57,16 @@ export function instrument(source: string, part: keyof ProgramSource, kind: Prog
   return accessors?.addTo(pieces.join(''), textOf) ?? pieces.join('');
 }
 
+/** @throws {ProgramError} */
+export function checkLength(source: string, part: keyof ProgramSource, kind: ProgramKind): void {
+  const { characters } = kind === 'design' ? designLimits : programLimits;
+  if (source.length > characters)
+    throw new ProgramError(`The code is too long: the limit is ${formatCount(characters)} characters.`, part);
+}
+
 const noImports = (kind: ProgramKind): string => `There is nothing to import: the ${kind}’s calls are already defined.`;
 
-const noTypes = (kind: ProgramKind): string =>
-  `This looks like TypeScript. ${kind === 'design' ? 'Designs' : 'Exercises'} are plain JavaScript, so remove the types.`;
+const noTypes = 'This looks like TypeScript. Exercises are plain JavaScript, so remove the types.';
 const typeName = /(?:string|number|boolean|void|any|unknown|never|object|[A-Z][a-z]\w*|T)\b(?![.(])/.source;
 const typeArguments = new RegExp(String.raw`<${typeName}[\w\s,|<>[\]]*>\(`);
 
@@ -74,7 +79,14 @@ const typeSyntax = new RegExp(
   ].join('|'),
 );
 
+/** @throws {ProgramError} */
 export function parseProgram(source: string, part: keyof ProgramSource, kind: ProgramKind): Program {
+  const parsed = tryParse(source, part);
+  if ('body' in parsed) return parsed;
+  throw syntaxError(source, parsed, part, kind);
+}
+
+export function tryParse(source: string, part: keyof ProgramSource): Program | ParseFailure {
   try {
     return parse(source, {
       ecmaVersion: 2025,
@@ -86,23 +98,28 @@ export function parseProgram(source: string, part: keyof ProgramSource, kind: Pr
       allowAwaitOutsideFunction: part === 'code',
     });
   } catch (error) {
-    const { message, loc } = error as SyntaxError & { loc?: Position };
-    const line = Math.min(loc?.line ?? 1, source.trimEnd().split('\n').length);
-    const text = source.split('\n')[line - 1] ?? '';
-    if (/^\s*(await\s+)?using\s/.test(text))
-      throw new ProgramError('“using” isn’t supported here. Use try and finally.', part, line);
-    if (/^\s*import\b/.test(text)) throw new ProgramError(noImports(kind), part, line);
-    if (/^\s*export\b/.test(text)) throw new ProgramError('Nothing needs exporting. Remove “export”.', part, line);
-    const marked = `${text.slice(0, loc?.column)}§${text.slice(loc?.column)}`;
-    if (typeSyntax.test(marked) || typeArguments.test(text)) throw new ProgramError(noTypes(kind), part, line);
-    if (part === 'code' && /\bawait\s+§[\w$]/.test(marked))
-      throw new ProgramError(
-        'SyntaxError: await needs an async function. Put async before the function or method.',
-        part,
-        line,
-      );
-    throw new ProgramError(`SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '').replace(/\p{Cc}/gu, ' ')}`, part, line);
+    const { message, pos = 0 } = error as Partial<ParseFailure> & Error;
+    return { message, pos };
   }
+}
+
+export function syntaxError(
+  source: string,
+  failure: ParseFailure,
+  part: keyof ProgramSource,
+  kind: ProgramKind,
+): ProgramError {
+  const { line, column } = getLineInfo(source, Math.min(failure.pos, source.trimEnd().length));
+  const text = source.split('\n')[line - 1] ?? '';
+  const marked = `${text.slice(0, column)}§${text.slice(column)}`;
+  const error = (message: string): ProgramError => new ProgramError(message, part, line);
+  if (/^\s*(await\s+)?using\s/.test(text)) return error('“using” isn’t supported here. Use try and finally.');
+  if (/^\s*import\b/.test(text)) return error(noImports(kind));
+  if (/^\s*export\b/.test(text)) return error('Nothing needs exporting. Remove “export”.');
+  if (kind === 'exercise' && (typeSyntax.test(marked) || typeArguments.test(text))) return error(noTypes);
+  if (part === 'code' && /\bawait\s+§[\w$]/.test(marked))
+    return error('SyntaxError: await needs an async function. Put async before the function or method.');
+  return error(syntaxMessage(source, failure));
 }
 
 function refusalOf(node: AnyNode, kind: ProgramKind): string | undefined {
@@ -148,8 +165,8 @@ function wrapsOf(node: AnyNode, source: string, kind: ProgramKind): Wrap[] {
         : [];
     // `new Promise<string>(…)` parses as two comparisons, and would fail with a puzzling message.
     case 'BinaryExpression':
-      return node.operator === '<' && source.slice(node.left.end).search(typeArguments) === 0
-        ? [[node, `((()=>{throw new SyntaxError('${noTypes(kind)}')})(),`, ')']]
+      return kind === 'exercise' && node.operator === '<' && source.slice(node.left.end).search(typeArguments) === 0
+        ? [[node, `((()=>{throw new SyntaxError('${noTypes}')})(),`, ')']]
         : [];
     case 'UnaryExpression':
       return node.operator === 'void' ? [discarded(node.argument)] : [];

@@ -29,6 +29,8 @@ test.each([
   ['false.js', soldTwice, 1, { expect: [false], findings: [{ line: 6, code: 'claim' }] }],
   ['typo.js', `${lastSeat}\nconst = 1;`, 2, { mistakes: [{ line: 7 }] }],
   ['utf16.txt', Buffer.from(`\uFEFF${lastSeat.replaceAll('\n', '\r\n')}`, 'utf16le'), 0, { expect: [true] }],
+  ['typed.mts', `type Seats = number;\n${soldTwice}`, 1, { findings: [{ line: 7, code: 'claim' }] }],
+  ['pasted.ts', `\`\`\`ts zootrope\ncaption: Our shop\n${lastSeat}\n\`\`\``, 0, { expect: [true] }],
   ['sentences.js', 'shop pays the bank\nexpect 1 charge', 0, { expect: [true] }],
 ])('run and check agree on %s', async (name, content, status, report) => {
   const file = saved(name, content);
@@ -36,6 +38,12 @@ test.each([
   const checked = await callZootrope('check', file, '--json', '--seeds', '1');
   expect([ran.exit, JSON.parse(ran.stdout)]).toMatchObject([status, report]);
   expect([checked.exit, JSON.parse(checked.stdout)]).toMatchObject([status, { texts: [report] }]);
+});
+
+test('reads Windows-1252, also beside UTF-8', async () => {
+  const pasted = Buffer.from("\r\nat('3s', bo, () => note('Zo\xe9\x92s 5 \x80'));", 'latin1');
+  const file = saved('windows.js', Buffer.concat([Buffer.from(lastSeat.replace('Ana', 'Åsa')), pasted]));
+  expect((await callZootrope('run', file)).stdout).toMatch(/Åsa[^]*Zoé’s 5\s€/);
 });
 
 test('without a claim, run says that nothing was checked', async () => {

@@ -42,7 +42,7 @@ function pagesBelow(folder: string, seen: Set<string>): string[] {
 
 /** Most .txt files aren't sentences, nor most scripts designs, so a pattern has to ask for them. */
 function pagesMatching(pattern: string): string[] {
-  const asked = ['txt', 'js', 'mjs', 'cjs'].filter((extension) =>
+  const asked = ['txt', 'js', 'mjs', 'cjs', 'ts', 'mts', 'cts'].filter((extension) =>
     new RegExp(`\\b${extension}\\b[^/\\\\]*$`, 'i').test(pattern),
   );
   const isAsked = (path: string): boolean => asked.includes(extname(path).slice(1).toLowerCase());

@@ -9,7 +9,7 @@ Usage:
   zootrope break LESSON[/VARIANT] [options]       find the smallest fault that breaks it
   zootrope figure LESSON[/VARIANT] [options]      draw it as an SVG or a page
   zootrope run|figure FILE.txt [options]          the same for a run of your own, described in a few sentences
-  zootrope run|check|break|figure DESIGN.js       the same for your own design, written in JavaScript
+  zootrope run|check|break|figure DESIGN.js       the same for your own design, in JavaScript or TypeScript
   zootrope exercise [ID [FILE]] [options]         fix a few lines of JavaScript, and have us try to break them
   zootrope open PATH… [options]                   draw what happened to your locks, from ZooKeeper's files
   zootrope who HOST[:PORT][/CHROOT] /PATH         say who holds a lock now, and who waits
@@ -188,7 +188,7 @@ each "expect" must be true in every run. Folders are searched except for node_mo
 you name is checked as one text. Exits with 1 if one is not true, and 2 if a line is not understood. It warns "Not tested"
 if a fault hits nothing, or a run is cut short before it decides an "expect". It also warns, and never fails, if an answer
 depends on when ZooKeeper's tick falls.
-A design, in a "js zootrope" fence or a .js file that you name, runs once for each of its cases, and every claim must hold.
+A design, in a "js zootrope" or "ts zootrope" fence or in a file that you name, runs once for each of its cases, and every claim must hold.
 
   --seeds N   how many runs, each with a different seed (default 20)
   --strict    also exits with 1 if something was not tested, or a written verdict has a false time or count

@@ -5,6 +5,7 @@ import { judgeRealDesign } from '../../authoring/design/real/judge-real-design.t
 import { realPlanOf } from '../../authoring/design/real/real-plan.ts';
 import { searchDesign } from '../../authoring/design/search/search-design.ts';
 import type { ProcessHistory, ProgramEffect } from '../../machines/program/protocol.ts';
+import { designJavaScript } from '../../authoring/sandbox/design-javascript.ts';
 import type { Sandbox } from '../../authoring/sandbox/sandbox.ts';
 import { ProgramError } from '../../authoring/sandbox/program-error.ts';
 import { openDesignSandbox } from '../sandbox.ts';
@@ -52,7 +53,7 @@ async function openDesign(code: string): Promise<Design> {
       'code',
     );
   };
-  return loadDesign(sandbox, code);
+  return loadDesign(sandbox, await designJavaScript(code));
 }
 
 function takeTurn({ number, earlier, setup, event }: DesignRequest & { type: 'turn' }): ProgramEffect[] {

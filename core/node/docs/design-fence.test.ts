@@ -69,9 +69,27 @@ test('after an endless loop the next fence is drawn, and its labels stay text', 
   expect(html).not.toMatch(/<b>|[{}]/);
 });
 
+test.each(['ts', 'TypeScript'])('a %s fence is a design too, which fails at the page’s line', (language) => {
+  const page = (code: string): string =>
+    `~~~${language} zootrope\nimport type { Seat } from './seat.ts';\n${code}\n~~~`;
+  const plugin = new MarkdownIt().use(markdownIt, options);
+  expect(plugin.render(page(lastSeat))).toContain('data-zootrope');
+  expect(() => drawnPage(page(soldTwice), 'page', options)).toThrow('page:8: ✗');
+});
+
+test.each([
+  "store('key', value as string);",
+  "import { zookeeper } from './servers.ts';\nconst zk = await zookeeper('localhost');",
+  "import { at, store } from './db.ts';\nat(0, () => store('key'));",
+  "function participant(name: string) {}\nparticipant('Ana');",
+  'claim(ticket);',
+])('ordinary TypeScript stays a code sample, although it has our names: %j', (code) => {
+  expect(scanFences(`~~~ts zootrope\n${code}\n~~~`, 'markdown')).toEqual({ fences: [], warnings: [] });
+});
+
 test('a fence with the wrong name is told the right one', () => {
   expect(() => drawnPage(`~~~zootrope\n${lastSeat}\n~~~`, 'page', options)).toThrow('"js zootrope"');
-  const page = ['ts zootrope', 'js zootrop', 'js', 'js zootrope.js']
+  const page = ['tsx zootrope', 'js zootrop', 'js', 'js zootrope.js']
     .map((info) => `~~~${info}\n${ana}\n~~~\n`)
     .join('');
   expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], warnings: [{ line: 1 }, { line: 4 }] });

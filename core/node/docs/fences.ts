@@ -10,15 +10,31 @@ export type FenceKind = 'text' | 'design';
 export function fenceKind(info: string, content: string): FenceKind | undefined {
   const [language = '', name] = wordsOf(info);
   if (language === 'zootrope') return 'text';
-  return /^(js|javascript)$/i.test(language) && name === 'zootrope' && mayBeDesign(content) ? 'design' : undefined;
+  const isCode = /^(js|javascript)$/i.test(language) || isTypeScript(language);
+  return isCode && name === 'zootrope' && mayBeDesign(language, content) ? 'design' : undefined;
 }
 
+const isTypeScript = (language: string): boolean => /^(ts|typescript)$/i.test(language);
+
 /** Some sites take the word after the language as a title, so `js zootrope` may also head an example of using the package. */
-function mayBeDesign(code: string): boolean {
+function mayBeDesign(language: string, code: string): boolean {
+  if (isTypeScript(language)) return isTypeScriptDesign(code);
   const isModule = /^\s*(import|export)\s|\brequire\(/m.test(code);
   const usesOurNames = /(?<![\w$.])((participant|store|zookeeper|at|claim(\.\w+)?)\s*\(|participant\s*\))/.test(code);
   // A module may have functions of its own with these names.
   return isModule ? resemblesDesign(code) : usesOurNames;
+}
+
+/** Builds ignored every `ts zootrope` fence before 0.7.0, so one of our names isn't enough here. */
+function isTypeScriptDesign(code: string): boolean {
+  const callsGlobal = (name: string): boolean =>
+    new RegExp(String.raw`(?<![\w$.])${name}(<[^]*>)?\(`).test(code) &&
+    !new RegExp(
+      String.raw`\bfunction\s+${name}\b|^(const|let)\s+${name}\b|^\s*import\b[^'"]*\b${name}\b[^'"]*['"](?!zootrope)`,
+      'm',
+    ).test(code);
+  const declares = ['participant', 'store', 'zookeeper'].some(callsGlobal);
+  return callsGlobal('at') ? declares : callsGlobal('participant') && resemblesDesign(code);
 }
 
 /** A quoted title counts as one word. */
@@ -28,12 +44,12 @@ const wordsOf = (info: string): string[] =>
     .trim()
     .split(/\s+/);
 
-/** A `zootrope` or `js zootrope` fence of a Markdown page. */
+/** A `zootrope`, `js zootrope` or `ts zootrope` fence of a Markdown page. */
 export interface Fence {
   /** Where its text begins in the page, from 1. */
   line: number;
   text: string;
-  /** Its text is JavaScript, and not sentences. */
+  /** Its text is code, and not sentences. */
   isDesign?: boolean;
   /** The line that closes it, or else its last. */
   lastLine: number;
@@ -67,6 +83,7 @@ function isSameFence(a: NamedFence, b: NamedFence): boolean {
 }
 
 const isScript = (info: string): boolean => /^\s*([cm]?[jt]sx?|(java|type)script)\b/i.test(info);
+const isTyped = (info: string): boolean => /^\s*([cm]?tsx?|typescript)\b/i.test(info);
 
 /** @returns the block, if it is a fence named `zootrope` or nearly so. */
 function ourFence({ type, from, to, firstLine, info, content, markup }: Block): NamedFence[] {
@@ -75,7 +92,7 @@ function ourFence({ type, from, to, firstLine, info, content, markup }: Block): 
   const name = isScript(language) ? (others.find((word) => word === 'zootrope') ?? others[0] ?? '') : language;
   if (name !== 'zootrope' && didYouMean(name, ['zootrope']) === undefined) return [];
   // Some tools take a file's name there, such as zootrope.js.
-  if (isScript(language) && !(/^\w+$/.test(name) && mayBeDesign(content))) return [];
+  if (isScript(language) && !(/^\w+$/.test(name) && mayBeDesign(language, content))) return [];
   const fence: Fence = {
     line: from + 2,
     text: content.trimEnd(),
@@ -117,10 +134,11 @@ function warningsOf(all: readonly NamedFence[]): FenceWarning[] {
       'This fence is not drawn; did you mean "zootrope"?',
       misspelt.filter(({ info }) => !isScript(info)),
     ),
-    ...warn(
-      'This fence is not drawn; did you mean "js zootrope"?',
-      misspelt.filter(({ info }) => isScript(info)),
-    ),
+    ...misspelt
+      .filter(({ info }) => isScript(info))
+      .flatMap((named) =>
+        warn(`This fence is not drawn; did you mean "${isTyped(named.info) ? 'ts' : 'js'} zootrope"?`, [named]),
+      ),
     ...warn('Settings on this line are ignored; put them inside the fence, as in "view: stage".', withSettings),
   ];
 }

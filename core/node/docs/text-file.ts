@@ -19,7 +19,7 @@ export const locationOf = (file: string): TextLocation => ({ file: file === '-' 
 
 /** Decides without running anything. Valid sentences are a text, whatever their file is called. */
 export function isDesign(file: string, content: string): boolean {
-  if (!/\.[cm]?js$/i.test(file) && (!resemblesDesign(content) || isTrace(content) || fencesIn(content).length > 0))
+  if (!/\.[cm]?[jt]s$/i.test(file) && (!resemblesDesign(content) || isTrace(content) || fencesIn(content).length > 0))
     return false;
   return content === '' || parseText(readFence(content).text).diagnostics.length > 0;
 }

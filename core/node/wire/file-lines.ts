@@ -1,5 +1,5 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { decodePieces, decodeText } from '../../text/decode.ts';
+import { decodePieces, decodeWrittenText } from '../../text/decode.ts';
 import { useNative } from './native.ts';
 import { UsageError } from '../../text/usage-error.ts';
 
@@ -55,7 +55,7 @@ export function checkSize(name: string, bytes: number, mostMb: number): void {
 /** Decodes a file, without the blanks at its end. @throws {UsageError} for a binary file. */
 export function fileText(name: string, bytes: Uint8Array): string {
   useNative();
-  const text = decodeText(bytes);
+  const text = decodeWrittenText(bytes);
   if (text.includes('\0')) throw notText(name);
   return text.trimEnd();
 }

@@ -96,7 +96,7 @@ describe('the sandbox', () => {
   test.each([
     ['\nwhile (true) {}', 'Line 2: This loops without ever waiting'],
     ['fetch;', "Line 1: ReferenceError: 'fetch' is not defined"],
-    ['if (true) {\n\n', 'Line 1: SyntaxError: Unexpected token'],
+    ['if (true) {\n\n', 'Line 1: SyntaxError: Unexpected end of the code'],
   ])('ends %j with one line', expectError);
 
   test.each([

@@ -1,4 +1,5 @@
 import { loadDesign } from '../../../core/authoring/design/load-design.ts';
+import { designJavaScript } from '../../../core/authoring/sandbox/design-javascript.ts';
 import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
 import { reportDesign } from '../../../core/node/design/report-design.ts';
 import { located } from '../../../core/node/docs/design-verdict.ts';
@@ -18,7 +19,8 @@ export async function designFigures(markdown: string, file: string, guest?: stri
   const figures = new Map<string, string>();
   for (const { text, line } of fencesIn(markdown).filter(({ isDesign }) => isDesign)) {
     const html = await cachedAsync(['design of the manual', text, guest], async () => {
-      const { sequence, findings } = reportDesign(loadDesign(await openDesignSandbox(guest), text));
+      const design = loadDesign(await openDesignSandbox(guest), await designJavaScript(text));
+      const { sequence, findings } = reportDesign(design);
       const [problem] = findings;
       if (problem) throw new RangeError(located(problem, { file, firstLine: line }));
       return steppable(staticSequence(sequence!, {}), true).map(markupOf).join('');

@@ -2,9 +2,11 @@
 import guest from 'virtual:design-guest';
 import { loadDesign } from '../../../core/authoring/design/load-design.ts';
 import { searchDesign } from '../../../core/authoring/design/search/search-design.ts';
+import { designJavaScript } from '../../../core/authoring/sandbox/design-javascript.ts';
 import { ProgramError } from '../../../core/authoring/sandbox/program-error.ts';
 import { openSandbox, type Sandbox } from '../../../core/authoring/sandbox/sandbox.ts';
 import type { Design } from '../../../core/authoring/design/design.ts';
+import { readDesign } from '../../../core/embedding/fence/design-spec.ts';
 import { compileQuickJs } from '../../sandbox/compile-quickjs.ts';
 import { onJob } from '../../worker.ts';
 import type { RealReply } from './real-reply.ts';
@@ -33,9 +35,11 @@ onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, trace }, reply) => 
   spare = undefined;
   const sandbox = await opening;
   const real = trace && (await import('./real-reply.ts'));
-  reply({ is: 'started' });
   try {
-    const design = loadDesign(sandbox, code);
+    // A slow download of the type stripper isn't the design's running time.
+    const javascript = await designJavaScript(readDesign(code).text);
+    reply({ is: 'started' });
+    const design = loadDesign(sandbox, javascript);
     if (real) reply(real.realReply(design, trace));
     else if (is === 'draw') reply(writtenReply(design));
     else search(design, reply);

@@ -68,6 +68,11 @@ test('the gallery’s designs, and one with every name, check side by side', () 
   for (const file of config.fileNames) expect.soft(errorsIn(editor, file), file).toEqual([]);
 });
 
+test('a design in TypeScript checks with strict', () => {
+  const file = join(project, 'strict.ts');
+  expect(errorsIn(editorOf([file], { ...config.options, strict: true }), file)).toEqual([]);
+});
+
 test.each([
   [`redis.set('k', 1, { expires: 5 })`, 'expires'],
   [`retry({ attempts: 3 }, () => db.read())`, 'attempts'],
