@@ -13,8 +13,8 @@ export const searchKinds = ['drop', 'delay', 'partition', 'pause', 'kill'] as co
 export type SearchKind = (typeof searchKinds)[number];
 
 /** A fault that heals. A killed process is restarted with what it had on its disk. */
-export interface Candidate {
-  kind: SearchKind;
+export interface Candidate<Kind extends string = SearchKind> {
+  kind: Kind;
   /** A process; the sender and receiver of a message; or a participant and those it is partitioned from. */
   targets: readonly string[];
   /** The message that is dropped or delayed: see `core/trace/message-names.ts`. */

@@ -32,11 +32,11 @@ export function* pairs(run: RunWithDecisions, attempts: Attempts, limits: Search
 }
 
 /** Makes each fault as short as it can be, the last one first. */
-export function* shrink(
-  found: Counterexample,
-  harmWith: (faults: readonly Candidate[]) => string | undefined,
+export function* shrink<Fault extends Candidate<string>>(
+  found: { faults: readonly Fault[]; harm: string },
+  harmWith: (faults: readonly Fault[]) => string | undefined,
   restartMs: number,
-): SearchSteps {
+): Generator<typeof found, void> {
   for (let at = found.faults.length - 1; at >= 0; at--) {
     const { kind } = found.faults[at]!;
     let lowMs = kind === 'kill' ? restartMs - 1 : 0;
@@ -57,7 +57,7 @@ export function* shrink(
 }
 
 /** @returns the pair with one fault shortened; a later fault either moves up by as much or keeps its time. */
-function shorter(faults: readonly Candidate[], at: number, lastsMs: number): Candidate[][] {
+function shorter<Fault extends Candidate<string>>(faults: readonly Fault[], at: number, lastsMs: number): Fault[][] {
   const fault = faults[at]!;
   const endMs = fault.fromMs + fault.lastsMs;
   const others = faults.with(at, { ...fault, lastsMs });

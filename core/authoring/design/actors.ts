@@ -20,6 +20,7 @@ import type { Backoff } from '../../machines/retry/backoff.ts';
 import type { RetryPolicy } from '../../machines/retry/policy.ts';
 import { retryMachine } from '../../machines/retry/retry.ts';
 import type { Typed } from '../../trace/record.ts';
+import { seedOf } from './random-numbers.ts';
 
 type SpawnEffect = Extract<ParticipantEffect, { type: 'spawn' }>;
 
@@ -32,12 +33,13 @@ export function designActors(
   isLegacyReplay = false,
 ): Actors {
   const ids = [narrator, ...plan.columns.filter(({ kind }) => kind !== 'zookeeper').map(({ id }) => id)];
+  const seed = seedOf(plan.disturbances);
   return Object.fromEntries(
     ids.map((id) => [
       codeAddress(id),
       participantActor({
         runTurn,
-        setup: { ...designSetup(id, caseIndex), ...(isLegacyReplay && { isLegacyReplay }) },
+        setup: { ...designSetup(id, caseIndex), seed, ...(isLegacyReplay && { isLegacyReplay }) },
       }),
     ]),
   );

@@ -7,13 +7,14 @@ import {
 } from '../../machines/program/design-protocol.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { SourceNames } from '../sandbox/source-names.ts';
-import type { TraceRecord } from '../../trace/record.ts';
 import { designActors, designSetup } from './actors.ts';
 import type { DesignCase, DesignRun, UnjudgedDesignRun, Waiter } from './design.ts';
 import { failedAssertions } from './failed-assertions.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
+import { lengthOf } from './design-scenario.ts';
 import { hiddenHangs } from './hidden-hangs.ts';
 import { isInvariant, judgeClaim, type RunToJudge } from './judge-claims.ts';
+import { livelockIn } from './livelock.ts';
 import { misspelling, unreadMisspelling } from './misspelling.ts';
 import { mistakeOf } from './mistake-of.ts';
 import { simulateDesign } from './simulate-design.ts';
@@ -46,7 +47,33 @@ export class SandboxedCase implements DesignCase {
 
   run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun {
     this.#turns.beginRun();
-    return this.judge(simulateDesign(this.plan, this.#actors, disturbances, { maxRecords }));
+    const run = this.judge(simulateDesign(this.plan, this.#actorsFor(disturbances), disturbances, { maxRecords }));
+    const livelock = this.#isUnexpectedlyEndless(run, disturbances) ? livelockIn(run) : undefined;
+    if (!livelock) return run;
+    // Only the full limit tells a livelock from a long loop.
+    if (maxRecords !== undefined) return this.run(disturbances);
+    const shown = this.run([...disturbances, { kind: 'runUntil', atMs: livelock.shownUntilMs }]);
+    return { ...shown, ending: 'hang', waiting: [], livelock };
+  }
+
+  /** A loop is meant to go on if there is a `runUntil`, or if it also does so without any disturbance. */
+  #isUnexpectedlyEndless({ ending, claims }: DesignRun, disturbances: readonly Disturbance[]): boolean {
+    if (ending !== 'endless' || claims.some(({ holds }) => !holds)) return false;
+    if (lengthOf([...this.plan.disturbances, ...disturbances]) !== undefined) return false;
+    if (disturbances.length > 0) return true;
+    this.#turns.beginRun();
+    const plan = { ...this.plan, disturbances: [] };
+    return !simulateDesign(plan, designActors(plan, this.#index, this.#turns.runTurn), [], { injectsFaults: false })
+      .failure;
+  }
+
+  #actorsFor(extra: readonly Disturbance[]): Actors {
+    if (!extra.some(({ kind }) => kind === 'seed')) return this.#actors;
+    return designActors(this.#planWith(extra), this.#index, this.#turns.runTurn);
+  }
+
+  #planWith(extra: readonly Disturbance[]): DesignPlan {
+    return { ...this.plan, disturbances: [...this.plan.disturbances, ...extra.map((each) => ({ ...each, line: 0 }))] };
   }
 
   freshActors(isLegacyReplay: boolean): Actors {
@@ -68,7 +95,6 @@ export class SandboxedCase implements DesignCase {
       ending,
       waiting,
       durableFields: durableFields(history),
-      usesRandom: records.some(drawsRandom),
     };
     // A design that fails as written is refused, and judging it would only delay that.
     if (failure && !this.#written) return { ...unjudged, ...failure, claims: [] };
@@ -76,8 +102,7 @@ export class SandboxedCase implements DesignCase {
   }
 
   hiddenHangs(run: DesignRun, extra: readonly Disturbance[]): Waiter[] {
-    const disturbances = [...this.plan.disturbances, ...extra.map((each) => ({ ...each, line: 0 }))];
-    return hiddenHangs({ ...run, plan: { ...this.plan, disturbances } }, this.#actors);
+    return hiddenHangs({ ...run, plan: this.#planWith(extra) }, this.#actorsFor(extra));
   }
 
   invariants(): DesignClaim[] {
@@ -120,11 +145,4 @@ export class SandboxedCase implements DesignCase {
     if (threw) throw new ProgramError(mistakeOf(threw).message, 'code', threw.line);
     return effects.find((effect) => effect.type === 'planned')!.plan;
   }
-}
-
-function drawsRandom(record: TraceRecord): boolean {
-  if (record.kind !== 'step') return false;
-  // A draw with a recipient is the result of a `wait` function.
-  if (record.event.type === 'drawn') return record.actor.includes('/retry') && record.event['to'] === undefined;
-  return record.effects.some(({ type }) => type === 'usedRandom');
 }

@@ -62,7 +62,7 @@ export function lengthOf(disturbances: readonly Disturbance[]): number | undefin
 
 export function declaredFaults(disturbances: readonly (Disturbance & { line?: number })[]): RequestedFault[] {
   return disturbances.flatMap((fault) => {
-    if (fault.kind === 'runUntil' || fault.kind === 'start') return [];
+    if (fault.kind === 'runUntil' || fault.kind === 'start' || fault.kind === 'seed') return [];
     return { fault, fromMs: preludeMs + ('atMs' in fault ? fault.atMs : 0), line: fault.line };
   });
 }

@@ -75,12 +75,23 @@ export interface DesignRun {
   knockOnFaults: Disturbance[];
   /** By participant, the fields that changed and would survive a crash. */
   durableFields: Record<string, string[]>;
-  /** Whether the code or a retry drew a random number. They are the same in every run. */
-  usesRandom: boolean;
+  /** Only on a `hang` in which the code keeps going. The run then ends after the loop's first rounds. */
+  livelock?: Livelock;
   /** Only on a counterexample, whose diagram names what a crash has prevented. */
   asWritten?: DesignRun;
   /** Only on a run on a real ZooKeeper. `delayed` has the sends that a `fault.delay` hit. */
   real?: { delayed: number[] };
+}
+
+export interface Livelock {
+  /** Those whose code loops. */
+  who: string[];
+  line: number;
+  /** How often they went round before the run reached its limit, and how many records that took. */
+  rounds: number;
+  records: number;
+  /** In the author's time. */
+  shownUntilMs: number;
 }
 
 export interface UnjudgedDesignRun extends Pick<DesignRun, 'records' | 'endMs' | 'unusedFaults' | 'knockOnFaults'> {
@@ -96,6 +107,8 @@ export interface ClaimResult {
   read: string;
   /** The record at which it became false, or at which a bug became true. Absent if it was so from the start. */
   seq?: number;
+  /** Whether the reading that decided it depended on the time. */
+  hasReadClock?: boolean;
   /** Present if only the clock turned it, at this time after that record. It includes `preludeMs`. */
   atMs?: number;
 }

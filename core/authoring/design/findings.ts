@@ -2,9 +2,20 @@
 
 import { preludeMs, type DesignPlan } from '../../machines/program/design-protocol.ts';
 import { formatLongDuration } from '../../text/duration.ts';
+import { counted } from '../../text/count.ts';
+import { formatList } from '../../text/sentence.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { codeEffects } from './code-effects.ts';
-import type { CaseRun, ClaimResult, DesignCase, DesignDiagnostic, DesignFinding, DesignRun, Waiter } from './design.ts';
+import type {
+  CaseRun,
+  ClaimResult,
+  DesignCase,
+  DesignDiagnostic,
+  DesignFinding,
+  DesignRun,
+  Livelock,
+  Waiter,
+} from './design.ts';
 import { hasLoss } from './waiters.ts';
 
 export const inCase = ({ title }: Pick<DesignCase, 'title'>, message: string): string =>
@@ -36,12 +47,19 @@ export function falseClaim({ claim, read }: ClaimResult): DesignFinding {
   return { kind: 'claim', line: claim.line, message: `${verdict}: “${claim.text}”${read && ` Here, ${read}.`}` };
 }
 
-export function hangsOf({ plan, records, ending, waiting }: DesignRun): DesignFinding[] {
+export function hangsOf({ plan, records, ending, waiting, livelock }: DesignRun): DesignFinding[] {
   if (ending !== 'hang' || plan.claims.some(({ kind }) => kind === 'bug')) return [];
+  if (livelock) return [{ kind: 'hang', line: livelock.line, message: describeLivelock(plan, livelock) }];
   const remedy = 'Add a timeout, or if the wait is meant to last, wrap it in timeout(Infinity, () => …).';
   const cause = hasLoss(records) ? 'with or without the faults' : 'although nothing was lost';
   const waits = [...new Set(waiting.map((waiter) => describeWait(plan, waiter, 'waits for ever')))].slice(0, 3);
   return [{ kind: 'hang', line: waiting[0]!.line, message: `${waits.join(', and ')}, ${cause}. ${remedy}` }];
+}
+
+function describeLivelock(plan: DesignPlan, { who, rounds }: Livelock): string {
+  const loopers = `${formatList(who.map((id) => nameOf(plan, id)))} ${who.length > 1 ? 'are' : 'is'}`;
+  const remedy = 'Remove what keeps it from succeeding, or limit the loop.';
+  return `This is a livelock: ${loopers} still in the same loop after ${counted(rounds, 'rounds')}, although nothing was lost. ${remedy}`;
 }
 
 function describeWait(plan: DesignPlan, { who, call }: Waiter, verb: string): string {

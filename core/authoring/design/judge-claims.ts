@@ -42,10 +42,10 @@ interface TimedReading extends ClaimReading {
 
 export function judgeClaim(run: RunToJudge, index: number): ClaimJudgement {
   const claim = run.claims[index]!;
-  const { holds, read, seq, atMs, missing, error } =
+  const { holds, read, seq, atMs, missing, error, hasReadClock } =
     claim.kind === 'always' ? firstFailure(run, index) : finalReading(run, index);
   const when = seq === undefined ? {} : { seq, ...(atMs !== undefined && { atMs }) };
-  return { result: { claim, holds, read, ...when }, missing, error };
+  return { result: { claim, holds, read, ...when, ...(hasReadClock && { hasReadClock }) }, missing, error };
 }
 
 export const isInvariant = (run: RunToJudge, index: number): boolean => firstFailure(run, index).holds;

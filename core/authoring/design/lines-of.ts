@@ -13,6 +13,8 @@ function callOf(plan: DesignPlan, each: Disturbance): string {
   switch (each.kind) {
     case 'runUntil':
       return `runUntil(${timeLiteral(each.atMs)})`;
+    case 'seed':
+      return `fault.seed(${each.seed})`;
     case 'start': {
       const { who } = plan.starts[each.start]!;
       const count = plan.starts.slice(0, each.start + 1).filter((start) => start.who === who).length;

@@ -18,6 +18,7 @@ import {
   scenarioOf,
 } from './design-scenario.ts';
 import type { UnjudgedDesignRun } from './design.ts';
+import { seedOf } from './random-numbers.ts';
 import { runBudget } from './run-budget.ts';
 import { StoreConnections } from './store-connections.ts';
 
@@ -62,7 +63,7 @@ class Simulation {
     this.#plan = plan;
     this.#activity = new Activity(plan.sessionMs);
     this.#activity.expect(scenario.script.at(-1)!.atMs);
-    this.#run = new OpenRun(this, 1, scenario);
+    this.#run = new OpenRun(this, seedOf([...plan.disturbances, ...extra]), scenario);
   }
 
   get length(): number {

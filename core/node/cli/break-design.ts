@@ -1,4 +1,5 @@
 import type { DesignDiagnostic } from '../../authoring/design/design.ts';
+import type { DesignSearchOptions } from '../../authoring/design/search/search-design.ts';
 import type { SearchSlice } from '../design/design-report.ts';
 import { searchInThread } from '../design/run-in-thread.ts';
 import { checkDesign } from '../docs/check-design.ts';
@@ -15,11 +16,13 @@ import { sequenceLines } from './sequence-lines.ts';
 /** `zootrope break DESIGN.js` */
 export async function breakDesign(source: string, place: TextLocation, options: Options): Promise<number> {
   refuse(options, ['seed', 'set'], 'a design; change its code instead');
-  refuse(options, ['another'], 'a design; fix or remove the claim that breaks, and search again');
   const { out, json } = options;
   const format = readFormat(options);
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
-  const search = await searchSource(source, place);
+  const search = await searchSource(source, place, {
+    another: options.another?.length ?? 0,
+    longer: options.longer?.length ?? 0,
+  });
   if ('mistake' in search) {
     writeErr(`${located(search.mistake, place)}\n`);
     return 2;
@@ -33,11 +36,15 @@ export async function breakDesign(source: string, place: TextLocation, options: 
   return found ? 1 : 0;
 }
 
-async function searchSource(source: string, place: TextLocation): Promise<SearchSlice | { mistake: DesignDiagnostic }> {
+async function searchSource(
+  source: string,
+  place: TextLocation,
+  options: DesignSearchOptions,
+): Promise<SearchSlice | { mistake: DesignDiagnostic }> {
   const { mistake, warnings, findings } = checkDesign(source);
   if (mistake) return { mistake };
   printDesignWarnings({ warnings: [...warnings, ...findings.filter(({ kind }) => kind === 'untested')] }, place);
-  const slices = searchInThread();
+  const slices = searchInThread(options);
   let last = await untilStopped(slices, { best: () => undefined });
   // Without a summary it has found something, which Ctrl-C must not lose.
   while (!('mistake' in last) && !last.hasEnded && last.summary.length === 0) last = slices.next().value;
@@ -47,20 +54,22 @@ async function searchSource(source: string, place: TextLocation): Promise<Search
 const asCode = (lines: readonly string[] = []): string[] => lines.map((line) => `  ${line}`);
 
 function counterexampleLines(found: NonNullable<SearchSlice['found']>, place: TextLocation, color: boolean): string[] {
-  const { heading, sequence, line, message, lines } = found;
+  const { heading, sequence, line, message, lines, assumed } = found;
   return [
     oneLine(heading),
     '',
     ...sequenceLines(sequence),
     '',
     located({ line, message: `${markOf('fails', color)} ${message}` }, place),
+    ...assumed.map(oneLine),
     ...(lines.length > 0 ? ['To see it, add:', ...asCode(lines)] : []),
   ];
 }
 
-function summaryLines({ summary, hasEnded }: SearchSlice): string[] {
+function summaryLines({ summary, hasEnded, isCutShort }: SearchSlice): string[] {
   const paragraphs = summary.flatMap(({ text, lines }) => [oneLine(text), ...asCode(lines)]);
-  return hasEnded ? paragraphs : ['The search was stopped, so there is more to try.', ...paragraphs];
+  if (!hasEnded) return ['The search was stopped, so there is more to try.', ...paragraphs];
+  return isCutShort ? [...paragraphs, 'Each --longer makes the search five times as long.'] : paragraphs;
 }
 
 /** The first four fields are those of a text. */

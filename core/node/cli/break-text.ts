@@ -22,6 +22,7 @@ export async function breakFile(file: string, options: Options): Promise<number>
 
 async function breakText(file: string, content: string, { json, another = [], ...others }: Options): Promise<number> {
   refuse(others, ['out'], 'a text; add the lines that it prints, and use "zootrope figure"');
+  refuse(others, ['longer'], 'a text; it is for designs');
   const [unsupported] = Object.keys(others);
   if (unsupported !== undefined)
     throw new UsageError(`--${unsupported} goes with a lesson; in a text, write a line for it`);

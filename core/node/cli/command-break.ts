@@ -26,6 +26,7 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
     throw new UsageError('"break" takes one lesson: zootrope break LESSON[/VARIANT]');
   if (await isText(what)) return (await import('./break-text.ts')).breakFile(what, options);
   refuse(options, ['out'], 'a lesson; pass the decisions that it prints to "zootrope figure"');
+  refuse(options, ['longer'], 'a lesson; it is for designs');
   const [id = '', variant] = what.split('/', 2);
   const lesson = findLesson<Lesson>(lessons, id);
   const choices = calmRun(lesson, { variant, seed: options.seed, knobs: (options.set ?? []).map(readSetting) });

@@ -84,7 +84,7 @@ Examples:
   zootrope run late-write.txt --on 127.0.0.1:2181`,
   break: `zootrope break LESSON[/VARIANT] [options]
 zootrope break FILE.txt [--another] [--json]
-zootrope break DESIGN.js [--out FILE] [--json]
+zootrope break DESIGN.js [--another] [--longer] [--out FILE] [--json]
 
 Looks for the smallest fault that breaks a run: a lost or late message, or a process that is cut off, frozen or restarted.
 It starts from the lesson's run without the lesson's own faults, and tries to break the lesson's goal. Fewer faults count as smaller,
@@ -94,9 +94,11 @@ one. Ctrl-C ends the search with the best so far, and with status 130 if there i
 Given a file of sentences, it prints the lines to add. "-" reads the sentences from standard input. With a line such as
 "on Redis", it searches on that service, and tries a crash of its server as well.
 Given a design, it also moves starts and reorders messages. It prints the simplest run that breaks a claim, and the lines to add.
+assume({ … }) in the design limits the faults, and status 0 then means that nothing broke within those limits.
 
   --out FILE           for a design: draws that run to a .svg, .html or .mmd file
   --another            finds a different kind of harm; may be repeated
+  --longer             for a design: searches five times as long; may be repeated
   --seed N             seeds the random numbers of the run (default: the lesson's own seed)
   --set KNOB=VALUE     changes a setting that "zootrope lessons LESSON" lists; may be repeated
   --json               one JSON value on standard output

@@ -17,6 +17,7 @@ const options = {
   'full-size': { type: 'boolean' },
   steps: { type: 'boolean' },
   another: { type: 'boolean', multiple: true },
+  longer: { type: 'boolean', multiple: true },
   on: { type: 'string' },
   auth: { type: 'string' },
   tls: { type: 'boolean' },

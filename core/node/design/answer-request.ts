@@ -18,9 +18,9 @@ const computeLimitMs = 60_000;
 const sliceMs = 100;
 
 let computedMs = startComputeClock();
-/** Of the design that ran last. It does nothing until a slice is asked for. */
-let search: ReturnType<typeof searchDesign> | undefined;
-/** Also of that design. */
+/** The design that ran last. Its search begins when the first slice is asked for. */
+let last: { design: Design; search?: ReturnType<typeof searchDesign> };
+/** Of that design. */
 let sandbox: Sandbox;
 /** By the number of a real run's turn. */
 const histories: ProcessHistory[] = [];
@@ -28,7 +28,7 @@ const histories: ProcessHistory[] = [];
 export async function answerRequest(request: DesignRequest): Promise<object> {
   computedMs = startComputeClock();
   try {
-    if (request.type === 'search') return nextSlice(search!);
+    if (request.type === 'search') return nextSlice((last.search ??= searchDesign(last.design, request.options)));
     if (request.type === 'turn') return takeTurn(request);
     const design = await openDesign(request.code);
     if (request.type === 'plan') return design.cases.map(({ asWritten }) => realPlanOf(asWritten));
@@ -36,7 +36,7 @@ export async function answerRequest(request: DesignRequest): Promise<object> {
       const real = judgeRealDesign(design, request.trace);
       return 'altered' in real ? real : { ...reportDesign(real), comparison: real.comparison };
     }
-    search = searchDesign(design);
+    last = { design };
     return reportDesign(design);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;

@@ -1,7 +1,11 @@
 import type { Comparison } from '../../analysis/check/comparison.ts';
 import type { Design, DesignDiagnostic, DesignFinding } from '../../authoring/design/design.ts';
 import type { DesignLog } from '../../authoring/design/logs-of.ts';
-import type { DesignCounterexample, DesignSearch } from '../../authoring/design/search/search-design.ts';
+import type {
+  DesignCounterexample,
+  DesignSearch,
+  DesignSearchOptions,
+} from '../../authoring/design/search/search-design.ts';
 import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
 import type { DesignClaim, DesignSetup } from '../../machines/program/design-protocol.ts';
 import type { ProgramEvent } from '../../machines/program/protocol.ts';
@@ -28,7 +32,7 @@ export function mistakeReport({ line = 1, message }: { line?: number | undefined
 
 export type DesignRequest =
   | { type: 'run'; code: string }
-  | { type: 'search' }
+  | { type: 'search'; options: DesignSearchOptions }
   | { type: 'plan'; code: string }
   /** The turns of a real run are numbered from 0. `earlier` is the previous one of the same process. */
   | { type: 'turn'; number: number; earlier: number | null; setup: DesignSetup; event: ProgramEvent }

@@ -5,6 +5,7 @@
 import type { DesignDiagnostic } from '../../authoring/design/design.ts';
 import type { AlteredTrace } from '../../authoring/design/real/judge-real-design.ts';
 import type { RealPlan } from '../../authoring/design/real/real-plan.ts';
+import type { DesignSearchOptions } from '../../authoring/design/search/search-design.ts';
 import type { ParticipantEffect, RunDesignTurn } from '../../machines/program/design-protocol.ts';
 import type { ProcessHistory } from '../../machines/program/protocol.ts';
 import { ProgramError } from '../../authoring/sandbox/program-error.ts';
@@ -29,9 +30,9 @@ export function runInThread(code: string): DesignReport {
 }
 
 /** Searches the design that ran last. It yields whenever the caller may stop. */
-export function* searchInThread(): Generator<SearchSlice, SearchSlice | Refusal> {
+export function* searchInThread(options: DesignSearchOptions): Generator<SearchSlice, SearchSlice | Refusal> {
   for (;;) {
-    const slice = ask({ type: 'search' }) as SearchSlice | Refusal;
+    const slice = ask({ type: 'search', options }) as SearchSlice | Refusal;
     if ('mistake' in slice || slice.hasEnded) return slice;
     yield slice;
   }

@@ -1,29 +1,42 @@
 /**
- * The search for a subject with fixed latencies. It shares its faults, moments, sizes and shrinking with `../search.ts`, but can
- * compute from each run which other times would change it, so it needs no table of durations, and can move starts too.
+ * The search for a subject with fixed latencies. It shares its moments and shrinking with `../search.ts`, but can compute from each
+ * run which other times would change it, so it needs no table of durations, and can move starts too.
  */
 
-import { groupBy } from '../../../collections/group-by.ts';
 import { sum } from '../../../collections/sum.ts';
-import { bySize, searchKinds, shorterThan, type Candidate, type SearchKind } from '../candidates.ts';
-import type { InjectionPoint } from '../moments.ts';
+import { durationBetween, shorterThan } from '../candidates.ts';
 import { defaultLimits } from '../search.ts';
-import { candidateAt, interleaved } from '../singles.ts';
+import { interleaved } from '../singles.ts';
+import { StageCoverage } from './coverage.ts';
 import { fairly, type CostedSteps } from './fairly.ts';
-import { rounderThan, Simplifier } from './simplify.ts';
+import { briefMs, FirstChanges } from './first-changes.ts';
+import { Simplifier } from './simplify.ts';
 import { slackOf } from './slack.ts';
-import type { MovedStart, RaceSubject, StartRange, Variation, VariedRun } from './subject.ts';
+import { isOfPairs, stages, type SearchStage, type StagePart } from './stages.ts';
+import type { NewCall, RaceSubject, StartRange } from './subject.ts';
 import { sweep, unknownSlack, type SweepProbe } from './sweep.ts';
-
-type ChangeKind = 'start' | SearchKind;
+import {
+  bySimplicity,
+  hasLength,
+  kindOf,
+  lengthOf,
+  unchanged,
+  withChange,
+  type ChangeKind,
+  type MovedStart,
+  type RaceFault,
+  type RacePoint,
+  type Variation,
+} from './variation.ts';
 
 export interface RaceCounts {
   runs: number;
-  tried: Record<ChangeKind | 'pair', number>;
+  tried: Partial<Record<ChangeKind | 'pair', number>>;
   longestMs: number;
   /** The budget ran out while there was more to try. */
   isCutShort: boolean;
-  areSinglesCutShort: boolean;
+  /** The shares that the budget left unfinished, from 0 to 1. Only once the search has ended. */
+  untried?: { singles: number; pairs: number };
 }
 
 interface Varied<Subject> {
@@ -31,81 +44,65 @@ interface Varied<Subject> {
   variation: Variation;
 }
 
-/** Adds a change of one of the kinds in `adds`: to the calm run, or to each run that a kind in `to` has changed. */
-interface SearchStage {
-  parts: { adds: readonly ChangeKind[]; to?: readonly ChangeKind[] }[];
-  /** It ends once this share of the budget is spent, so what it leaves goes to the later ones. */
-  until: number;
-  /** If its counterexample needs an unusually long fault, the next stage may still find a better one. */
-  yieldsIfLong?: boolean;
+/** What to add to a base run. */
+interface Extension {
+  kinds: readonly ChangeKind[];
+  coverage?: StageCoverage;
+  isBrief?: boolean;
+  /** Only faults that hit the call at this site. */
+  site?: string;
+  /** Its place among the bases of its kind. */
+  position?: number;
 }
-
-const failures = searchKinds.filter((kind) => kind !== 'delay');
-const withStart = (kinds: readonly ChangeKind[]): SearchStage['parts'] => [
-  { adds: kinds, to: ['start'] },
-  { adds: ['start'], to: kinds },
-];
-
-/** The simplest first. */
-const stages: SearchStage[] = [
-  { parts: [{ adds: ['start'] }], until: 0.1 },
-  { parts: [{ adds: ['delay'] }], until: 0.25 },
-  { parts: [{ adds: failures }], until: 0.55 },
-  { parts: [{ adds: ['start'], to: ['start'] }], until: 0.58 },
-  { parts: withStart(['delay']), until: 0.68, yieldsIfLong: true },
-  { parts: withStart(failures), until: 0.82 },
-  { parts: [{ adds: searchKinds, to: searchKinds }], until: 1 },
-];
 
 /** The share of the budget for finding a shorter counterexample than the first. */
 const improvingShare = 0.06;
 /** In records, so that every computer gives the same verdict. Within the bounds, it pays for this many calm runs. */
 const budget = { runs: 3000, least: 200_000, most: 600_000 };
-/** Of each kind and subject, to bound the memory. */
 const maxFirsts = 100;
-const unchanged: Variation = { starts: [], faults: [] };
 
 export class RaceSearch<Subject extends RaceSubject> {
   found: Varied<Subject> | undefined;
-  readonly count: RaceCounts = {
-    runs: 0,
-    tried: { start: 0, delay: 0, drop: 0, pause: 0, partition: 0, kill: 0, pair: 0 },
-    longestMs: 0,
-    isCutShort: false,
-    areSinglesCutShort: false,
-  };
-  /** One harmless change for each distinct shape: the candidates for the first of a pair. */
-  readonly #firsts = new Map<Subject, Map<string, Variation>>();
+  readonly count: RaceCounts = { runs: 0, tried: {}, longestMs: 0, isCutShort: false };
+  readonly #firsts = new Map<Subject, FirstChanges>();
+  readonly #coverage = new Map(stages.map((stage) => [stage, new StageCoverage()]));
+  readonly #budget: number;
 
-  constructor(subjects: readonly Subject[]) {
-    for (const subject of subjects) this.#firsts.set(subject, new Map());
+  /** @param effort multiplies the budget. */
+  constructor(subjects: readonly Subject[], effort = 1) {
+    for (const subject of subjects) this.#firsts.set(subject, new FirstChanges(subject, maxFirsts * effort));
+    const wanted = sum(subjects.map(({ calm }) => Math.max(budget.least, budget.runs * calm.cost)));
+    this.#budget = effort * Math.min(budget.most, wanted);
   }
 
   /** Yields its progress, from 0 to 1, after every run. */
   *steps(): Generator<number, void> {
-    const subjects = [...this.#firsts.keys()];
-    const wanted = sum(subjects.map(({ calm }) => Math.max(budget.least, budget.runs * calm.cost)));
-    const total = Math.min(budget.most, wanted);
+    const total = this.#budget;
     let spent = 0;
     for (const [index, stage] of stages.entries()) {
-      const isPairs = stage.parts[0]!.to !== undefined;
       const before = stages[index - 1]?.until ?? 0;
       // Single changes may use all that is left over. The stages of pairs share it.
       const share = ((total - spent) * (stage.until - before)) / (1 - before);
-      let limit = isPairs ? spent + share : total * stage.until;
-      for (const cost of fairly(subjects.map((subject) => this.#runStage(subject, stage)))) {
+      let limit = isOfPairs(stage) ? spent + share : total * stage.until;
+      for (const cost of fairly([...this.#firsts.keys()].map((subject) => this.#runStage(subject, stage)))) {
         spent += cost;
         yield Math.min(1, spent / total);
         if (this.found) limit = Math.min(limit, spent + improvingShare * total);
         if (spent < limit) continue;
         this.count.isCutShort = true;
-        this.count.areSinglesCutShort ||= !isPairs;
         break;
       }
       if (!this.found) continue;
       yield* this.#simplify(this.found, Math.min(1, spent / total));
       if (!stage.yieldsIfLong || lengthOf(this.found.variation) <= defaultLimits.longestMs) return;
     }
+    this.count.untried = { singles: this.#untriedShare(false), pairs: this.#untriedShare(true) };
+    this.count.isCutShort = this.count.untried.singles + this.count.untried.pairs > 0;
+  }
+
+  #untriedShare(ofPairs: boolean): number {
+    const counted = stages.filter((stage) => !stage.focus && isOfPairs(stage) === ofPairs);
+    return StageCoverage.untriedShare(counted.map((stage) => this.#coverage.get(stage)!));
   }
 
   *#simplify({ subject, variation }: Varied<Subject>, part: number): Generator<number, void> {
@@ -118,26 +115,51 @@ export class RaceSearch<Subject extends RaceSubject> {
     this.found = { subject, variation: simplifier.best };
   }
 
-  #runStage(subject: Subject, { parts }: SearchStage): CostedSteps {
-    const firsts = groupBy(this.#firsts.get(subject)!.values(), kindOf);
-    return fairly(
-      parts.flatMap(({ adds, to }) => {
-        const groups = to?.map((kind) => firsts.get(kind) ?? []) ?? [[unchanged]];
-        return groups.map((group) => fairly(group.map((variation) => this.#extend({ subject, variation }, adds))));
-      }),
+  #runStage(subject: Subject, stage: SearchStage): CostedSteps {
+    return fairly(stage.parts.flatMap((part) => this.#tasksOf(subject, stage, part)));
+  }
+
+  /** @returns a task for each kind of first change, or for each error path, so that each gets an equal share. */
+  #tasksOf(subject: Subject, stage: SearchStage, { adds: kinds, to }: StagePart): CostedSteps[] {
+    const firsts = this.#firsts.get(subject)!;
+    if (stage.focus === 'errorPaths')
+      return [...firsts.byNewCall].map(([site, variation]) => this.#hitNewCall({ subject, variation }, kinds, site));
+    const isBrief = stage.focus === 'brief';
+    const coverage = this.#coverage.get(stage)!;
+    const groups = to?.map((kind) => firsts.ofKind(kind).filter((first) => !isBrief || lengthOf(first) <= briefMs));
+    coverage.bases += groups ? groups.flat().length + firsts.countOmitted(to!) : 1;
+    return (groups ?? [[unchanged]]).map((group) =>
+      fairly(group.map((variation, position) => this.#extend({ subject, variation }, { kinds, coverage, isBrief, position }))),
     );
   }
 
-  *#extend(base: Varied<Subject>, kinds: readonly ChangeKind[]): CostedSteps {
-    const { moments, cost } = momentsAfter(base, kinds);
-    yield cost;
+  /** Shortens the fault until it only just leads to the call, which then goes through unless the second fault hits it. */
+  *#hitNewCall({ subject, variation }: Varied<Subject>, kinds: readonly ChangeKind[], site: string): CostedSteps {
+    let first = variation.faults[0]!;
+    for (let lowMs = 0, ms; (ms = durationBetween(lowMs, first.lastsMs)) !== undefined;) {
+      const shorter = { ...first, lastsMs: ms };
+      const { harm, records, cost } = subject.run(withChange(unchanged, shorter));
+      this.count.runs++;
+      if (harm === undefined && subject.newCalls(records).some((call) => call.site === site)) first = shorter;
+      else lowMs = ms;
+      yield cost;
+    }
+    yield* this.#extend({ subject, variation: withChange(unchanged, first) }, { kinds, site });
+  }
+
+  *#extend(base: Varied<Subject>, extension: Extension): CostedSteps {
+    const { kinds, coverage, isBrief = false, position = 0 } = extension;
+    const { moments, cost } = momentsAfter(base, extension);
     // A story usually introduces the intruder last, so that is the start to move.
     const starts = base.subject.starts(base.variation).reverse();
-    const sweepsOf = (kind: ChangeKind) =>
+    const sweeps = kinds.map((kind) =>
       kind === 'start'
         ? starts.map((range) => this.#moveStart(base, range))
-        : interleaved(moments.filter((moment) => moment.kind === kind)).map((moment) => this.#inject(base, moment));
-    yield* fairly(kinds.map((kind) => fairly(sweepsOf(kind))));
+        : rotated(interleaved(moments.filter((each) => each.kind === kind)), position).map((each) => this.#inject(base, each, isBrief)),
+    );
+    const counted = coverage?.begin(sweeps) ?? sweeps;
+    yield cost;
+    yield* fairly(counted.map(fairly));
   }
 
   #moveStart(base: Varied<Subject>, { start, minMs, maxMs }: StartRange): CostedSteps {
@@ -151,16 +173,18 @@ export class RaceSearch<Subject extends RaceSubject> {
     });
   }
 
-  *#inject(base: Varied<Subject>, moment: InjectionPoint & { restMs: number }): CostedSteps {
+  *#inject(base: Varied<Subject>, moment: RacePoint & { restMs: number }, isBrief: boolean): CostedSteps {
     const { restMs, ...point } = moment;
-    if (point.kind === 'drop') return yield this.#probe(base, candidateAt(point, 0)).cost;
-    const reachMs = base.subject.reachMs(base.variation);
+    const probe = (lastsMs: number): SweepProbe => this.#probe(base, { ...point, lastsMs });
+    if (!hasLength(point.kind)) return yield probe(0).cost;
+    const roomMs = base.subject.roomMs(base.variation, point);
+    if (isBrief) return roomMs < briefMs ? undefined : yield probe(briefMs).cost;
     yield* sweep({
       minMs: 0,
-      maxMs: () => Math.min(reachMs, this.#toBeatMs() - lengthOf(base.variation)),
-      firstMs: point.kind === 'kill' ? 1 : Math.ceil(restMs) + 1,
+      maxMs: () => Math.min(roomMs, this.#toBeatMs() - lengthOf(base.variation)),
+      firstMs: point.kind === 'kill' ? briefMs : Math.ceil(restMs) + 1,
       includesTies: base.variation === unchanged,
-      probe: (lastsMs) => this.#probe(base, candidateAt(point, lastsMs)),
+      probe,
     });
   }
 
@@ -168,16 +192,14 @@ export class RaceSearch<Subject extends RaceSubject> {
     return this.found?.variation.faults.length ? shorterThan(lengthOf(this.found.variation)) : Infinity;
   }
 
-  #probe({ subject, variation: base }: Varied<Subject>, change: MovedStart | Candidate): SweepProbe {
-    const variation =
-      'start' in change ? { ...base, starts: [...base.starts, change] } : { ...base, faults: [...base.faults, change] };
+  #probe({ subject, variation: base }: Varied<Subject>, change: MovedStart | RaceFault): SweepProbe {
+    const variation = withChange(base, change);
     const run = subject.run(variation);
-    this.count.runs++;
-    this.count.tried[base === unchanged ? kindOf(variation) : 'pair']++;
-    if ('lastsMs' in change) this.count.longestMs = Math.max(this.count.longestMs, change.lastsMs);
+    this.#countRun(base === unchanged ? kindOf(variation) : 'pair', change);
     if (run.harm !== undefined) {
       if (!this.found || bySimplicity(variation, this.found.variation) < 0) this.found = { subject, variation };
-    } else if (base === unchanged && !run.isEndless) this.#keepAsFirst({ subject, variation }, run);
+    } else if (base === unchanged && !run.isEndless && !run.hasKnownHarm)
+      this.#firsts.get(subject)!.add(variation, run);
 
     const { records, shape, cost, hasHiddenDeadlines } = run;
     const moved = run.isEndless ? undefined : subject.recordOf(change, records);
@@ -186,44 +208,37 @@ export class RaceSearch<Subject extends RaceSubject> {
     return { ...unknownSlack, shape, cost };
   }
 
-  #keepAsFirst({ subject, variation }: Varied<Subject>, { shape, hasHiddenDeadlines }: VariedRun): void {
-    const firsts = this.#firsts.get(subject)!;
-    const [fault] = variation.faults;
-    // The longest delay may have passed a deadline that only a second change reveals.
-    const isLongest = hasHiddenDeadlines && fault?.kind === 'delay' && fault.lastsMs >= subject.reachMs(unchanged) - 1;
-    const key = isLongest ? fault.message! : String(shape);
-    if (firsts.has(key) || key === String(subject.calm.shape)) return;
-    const alike = [...firsts.values()].filter((first) => kindOf(first) === kindOf(variation));
-    if (alike.length < maxFirsts) firsts.set(key, variation);
-    else this.count.isCutShort = true;
+  #countRun(kind: ChangeKind | 'pair', change: MovedStart | RaceFault): void {
+    const { count } = this;
+    count.runs++;
+    count.tried[kind] = (count.tried[kind] ?? 0) + 1;
+    if ('lastsMs' in change) count.longestMs = Math.max(count.longestMs, change.lastsMs);
   }
 }
 
 /** @returns where another fault can begin, and how much of the run is left there. The records aren't kept. */
-function momentsAfter({ subject, variation }: Varied<RaceSubject>, kinds: readonly ChangeKind[]) {
+function momentsAfter({ subject, variation }: Varied<RaceSubject>, { kinds, site }: Extension) {
+  if (kinds.every((kind) => kind === 'start')) return { moments: [], cost: 0 };
   const { records, cost } = variation === unchanged ? subject.calm : subject.run(variation);
   const [first] = variation.faults;
+  const call = site === undefined ? undefined : subject.newCalls(records).find((each) => each.site === site);
   const moments = subject
     .moments(records)
     .filter(({ kind, fromMs }) => kinds.includes(kind) && fromMs >= (first?.fromMs ?? 0))
-    .filter(({ message }) => message === undefined || message !== first?.message)
+    .filter(({ kind, message }) => (message === undefined ? kind !== 'seed' || !first : message !== first?.message))
+    .filter((moment) => !call || hits(moment, call, subject.latencyMs))
     .map((moment) => ({ ...moment, restMs: Math.max(0, records.at(-1)!.atMs - moment.fromMs) }));
   return { moments, cost };
 }
 
-function kindOf({ faults }: Variation): ChangeKind {
-  return faults[0]?.kind ?? 'start';
+/** A stage that is cut short tries only the first few moments of each base, so each base begins with different ones. */
+function rotated<T>(list: readonly T[], position: number): T[] {
+  const goldenRatio = 0.618;
+  const first = Math.floor(((position * goldenRatio) % 1) * list.length);
+  return [...list.slice(first), ...list.slice(0, first)];
 }
 
-function lengthOf({ faults }: Variation): number {
-  return sum(faults.map(({ lastsMs }) => lastsMs));
-}
-
-/** Compares two counterexamples of one stage. */
-function bySimplicity(a: Variation, b: Variation): number {
-  if (a.faults.length > 0) return a.starts.length - b.starts.length || bySize(a.faults, b.faults);
-  const [one, other] = [a.starts[0]!, b.starts[0]!];
-  return (
-    other.start - one.start || rounderThan(one.atMs).length - rounderThan(other.atMs).length || one.atMs - other.atMs
-  );
+/** Whether a fault begins between the call's request and the step that handles its reply. */
+function hits({ targets, fromMs }: RacePoint, { between, atMs }: NewCall, latencyMs: number): boolean {
+  return targets.every((who) => between.includes(who)) && fromMs >= atMs && fromMs < atMs + 3 * latencyMs;
 }

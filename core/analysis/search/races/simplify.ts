@@ -1,13 +1,24 @@
 import { roundToMicros } from '../../../simulator/scenario/faults.ts';
-import { durationBetween, type Candidate } from '../candidates.ts';
+import { durationBetween } from '../candidates.ts';
 import { shrink } from '../pairs.ts';
 import { defaultLimits } from '../search.ts';
-import type { RaceSubject, Variation } from './subject.ts';
+import type { RaceSubject } from './subject.ts';
+import {
+  hasLength,
+  rounderThan,
+  singlesOf,
+  unchanged,
+  withChange,
+  type RaceFault,
+  type Variation,
+} from './variation.ts';
 
 /** Makes a harmful variation smaller, shorter and rounder. Its steps yield after every run. */
 export class Simplifier {
   best: Variation;
   readonly #subject: RaceSubject;
+  /** The harm of a pair whose crash may only have removed a waiter. */
+  #harmDespiteWaiter: string | undefined;
 
   constructor(subject: RaceSubject, harmful: Variation) {
     this.#subject = subject;
@@ -15,29 +26,30 @@ export class Simplifier {
   }
 
   *steps(): Generator<unknown, void> {
-    const { starts, faults } = this.best;
+    const singles = singlesOf(this.best);
+    const isPair = singles.length > 1;
     // The budget may have ended the single disturbances before they got to one of these.
-    if (starts.length + faults.length > 1)
-      yield* this.#takeFirst([
-        ...starts.map((start) => ({ starts: [start], faults: [] })),
-        ...faults.map((fault) => ({ starts: [], faults: [fault] })),
-      ]);
+    if (isPair && !(yield* this.#takeFirst(singles)) && !(yield* this.#dropCrash(singles)))
+      yield* this.#reseed(singles);
     yield* this.#shorten();
     if (this.best.starts.length === 1 && this.best.faults.length === 1) yield* this.#startEarlier();
+    if (this.best.faults.length === 0) for (const index of this.best.starts.keys()) yield* this.#postponeLess(index);
     for (const index of this.best.starts.keys()) yield* this.#roundStart(index);
-    if (starts.length + faults.length > 1) yield* this.#shorten();
+    if (isPair) yield* this.#shorten();
     for (const index of this.best.faults.keys()) yield* this.#roundFault(index);
   }
 
   #try(variation: Variation): string | undefined {
-    const { harm } = this.#subject.run(variation);
+    if (!this.#subject.allows(variation)) return undefined;
+    const run = this.#subject.run(variation);
+    const harm = run.harm ?? (run.strandedHarm === this.#harmDespiteWaiter ? run.strandedHarm : undefined);
     if (harm !== undefined) this.best = variation;
     return harm;
   }
 
   /** @returns whether one of them does harm. */
   *#takeFirst(variations: readonly Variation[]): Generator<unknown, boolean> {
-    for (const variation of variations.filter((each) => this.#keepsOrder(each))) {
+    for (const variation of variations) {
       const harm = this.#try(variation);
       yield;
       if (harm !== undefined) return true;
@@ -45,11 +57,24 @@ export class Simplifier {
     return false;
   }
 
-  #keepsOrder({ starts }: Variation): boolean {
-    return starts.every(({ start, atMs }, index) =>
-      this.#subject
-        .starts({ starts: starts.toSpliced(index, 1), faults: [] })
-        .some((range) => range.start === start && atMs >= range.minMs && atMs <= range.maxMs),
+  /** A crash is not the cause if the other change does the same harm alone, and merely leaves somebody waiting. */
+  *#dropCrash(singles: readonly Variation[]): Generator<unknown, boolean> {
+    const isCrash = ({ faults }: Variation): boolean => faults.some(({ kind }) => kind === 'kill' || kind === 'halt');
+    const others = singles.filter((_, index) => isCrash(singles[1 - index]!));
+    if (others.length === 0) return false;
+    this.#harmDespiteWaiter = this.#subject.run(this.best).harm;
+    yield;
+    const isDropped = yield* this.#takeFirst(others);
+    if (!isDropped) this.#harmDespiteWaiter = undefined;
+    return isDropped;
+  }
+
+  /** A change is not the cause if other random numbers do the harm in its place. */
+  *#reseed(singles: readonly Variation[]): Generator<unknown, void> {
+    if (this.best.faults.some(({ kind }) => kind === 'seed')) return;
+    const seeds = this.#subject.moments(this.#subject.calm.records).filter(({ kind }) => kind === 'seed');
+    yield* this.#takeFirst(
+      singles.flatMap((single) => seeds.map((point) => withChange(single, { ...point, lastsMs: 0 }))),
     );
   }
 
@@ -67,8 +92,24 @@ export class Simplifier {
     }
   }
 
+  /** Readers take a later start for the limit of what is safe, so it is no later than it must be. */
+  *#postponeLess(index: number): Generator<unknown, void> {
+    const writtenMs = this.#writtenMs(index);
+    for (let lowMs = 0; ;) {
+      const byMs = durationBetween(lowMs, this.best.starts[index]!.atMs - writtenMs);
+      if (byMs === undefined) return;
+      if (!(yield* this.#takeFirst(this.#withStart(index, writtenMs + byMs)))) lowMs = byMs;
+    }
+  }
+
+  #writtenMs(index: number): number {
+    return this.#subject.cues(unchanged)[this.best.starts[index]!.start]!.atMs - this.#subject.originMs;
+  }
+
   *#roundStart(index: number): Generator<unknown, void> {
-    const times = rounderThan(this.best.starts[index]!.atMs);
+    const { atMs } = this.best.starts[index]!;
+    const writtenMs = this.#writtenMs(index);
+    const times = rounderThan(atMs).filter((ms) => atMs < writtenMs || isNear(ms - writtenMs, atMs - writtenMs));
     yield* this.#takeFirst(times.flatMap((atMs) => this.#withStart(index, atMs)));
   }
 
@@ -78,11 +119,11 @@ export class Simplifier {
     const before = this.best.starts[index]!;
     const starts = this.best.starts.with(index, { ...before, atMs });
     const byMs = atMs - before.atMs;
-    const following = faults.flatMap((fault): Candidate[] => {
+    const following = faults.flatMap((fault): RaceFault[] => {
       if (fault.fromMs >= this.#subject.originMs + before.atMs)
         return [{ ...fault, fromMs: roundToMicros(fault.fromMs + byMs) }];
       const lastsMs = roundToMicros(fault.lastsMs + byMs);
-      return lastsMs > 0 && isNear(lastsMs, fault.lastsMs) ? [{ ...fault, lastsMs }] : [];
+      return hasLength(fault.kind) && lastsMs > 0 && isNear(lastsMs, fault.lastsMs) ? [{ ...fault, lastsMs }] : [];
     });
     return [{ starts, faults }, ...following.map((fault) => ({ starts, faults: [fault] }))];
   }
@@ -90,14 +131,14 @@ export class Simplifier {
   *#roundFault(index: number): Generator<unknown, void> {
     const { kind, message, fromMs, lastsMs } = this.best.faults[index]!;
     const { originMs } = this.#subject;
-    const changed = (change: Partial<Candidate>): Variation => ({
+    const changed = (change: Partial<RaceFault>): Variation => ({
       starts: this.best.starts,
       faults: this.best.faults.with(index, { ...this.best.faults[index]!, ...change }),
     });
     const lengths = rounderThan(lastsMs).filter((ms) => ms > 0 && isNear(ms, lastsMs));
     if (kind === 'kill' && lastsMs < defaultLimits.restartMs) lengths.unshift(defaultLimits.restartMs);
     yield* this.#takeFirst(lengths.map((ms) => changed({ lastsMs: ms })));
-    if (message === undefined)
+    if (message === undefined && kind !== 'seed')
       yield* this.#takeFirst(rounderThan(fromMs - originMs).map((ms) => changed({ fromMs: originMs + ms })));
   }
 }
@@ -105,15 +146,4 @@ export class Simplifier {
 /** A round duration is worth being a little longer. */
 function isNear(roundMs: number, shortestMs: number): boolean {
   return roundMs <= 1.1 * shortestMs + 1;
-}
-
-/** @returns nearby times with fewer digits, the roundest first. */
-export function rounderThan(ms: number): number[] {
-  const times = new Set([0]);
-  for (const unit of [60_000, 10_000, 1000, 100, 10, 1, 0.5]) {
-    if (unit > 2 * ms + 1) continue;
-    if (ms % unit === 0) break;
-    times.add(Math.floor(ms / unit) * unit).add(Math.ceil(ms / unit) * unit);
-  }
-  return [...times].filter((time) => time !== ms);
 }

@@ -1,18 +1,5 @@
 import type { StepRecord, TraceRecord } from '../../../trace/record.ts';
-import type { Candidate } from '../candidates.ts';
-import type { InjectionPoint } from '../moments.ts';
-
-/** How a run differs from the calm one. */
-export interface Variation {
-  starts: readonly MovedStart[];
-  faults: readonly Candidate[];
-}
-
-export interface MovedStart {
-  start: number;
-  /** Since the subject's `originMs`. */
-  atMs: number;
-}
+import type { MovedStart, RaceFault, RacePoint, Variation } from './variation.ts';
 
 /** Where a start may move. */
 export interface StartRange {
@@ -21,9 +8,21 @@ export interface StartRange {
   maxMs: number;
 }
 
+/** The first call at a place in the code that the calm run never reaches. */
+export interface NewCall {
+  site: string;
+  /** The caller and the callee. */
+  between: readonly string[];
+  atMs: number;
+}
+
 export interface VariedRun {
   records: readonly TraceRecord[];
   harm: string | undefined;
+  /** What would be its harm if nobody were left waiting. */
+  strandedHarm?: string | undefined;
+  /** An earlier search has reported how it breaks, so it has no `harm`. */
+  hasKnownHarm?: boolean;
   /** A hash of what happened, but not when. */
   shape: number;
   /** In records, including those of any run that was needed to judge it. */
@@ -41,15 +40,20 @@ export interface RaceSubject {
   originMs: number;
   latencyMs: number;
   run(variation: Variation): VariedRun;
-  /** How long a fault may last, or how late a start may be, when it is added to this variation. */
+  /** How late a start may be, when it is added to this variation. */
   reachMs(variation: Variation): number;
+  /** How long a fault may last, when it is added to this variation. */
+  roomMs(variation: Variation, point: RacePoint): number;
+  /** Whether it is within what the search may try. */
+  allows(variation: Variation): boolean;
   /** The starts that can still move. */
   starts(variation: Variation): StartRange[];
   /** When each participant is due to start, in the time of the records. */
   cues(variation: Variation): { who: string; atMs: number }[];
-  moments(records: readonly TraceRecord[]): InjectionPoint[];
+  moments(records: readonly TraceRecord[]): RacePoint[];
+  newCalls(records: readonly TraceRecord[]): NewCall[];
   /** The record that a change puts off: the start, the late arrival or the fault's end. */
-  recordOf(change: MovedStart | Candidate, records: readonly TraceRecord[]): TraceRecord | undefined;
+  recordOf(change: MovedStart | RaceFault, records: readonly TraceRecord[]): TraceRecord | undefined;
   /** When the timers that a step sets are due, whether or not they get to fire. */
   deadlinesOf(step: StepRecord): number[];
   /** Whether a record only carries out such a deadline, at a time that doesn't depend on its cause. */

@@ -5,23 +5,26 @@ import {
   preludeMs,
   type Disturbance,
 } from '../../../machines/program/design-protocol.ts';
-import { roundToMicros } from '../../../simulator/scenario/faults.ts';
-import type { Candidate } from '../../../analysis/search/candidates.ts';
 import { memoize } from '../../../collections/memoize.ts';
-import { momentsIn, type InjectionPoint } from '../../../analysis/search/moments.ts';
-import type {
-  MovedStart,
-  RaceSubject,
-  StartRange,
-  Variation,
-  VariedRun,
-} from '../../../analysis/search/races/subject.ts';
+import { sum } from '../../../collections/sum.ts';
+import type { NewCall, RaceSubject, StartRange, VariedRun } from '../../../analysis/search/races/subject.ts';
+import {
+  hasLength,
+  singlesOf,
+  unchanged,
+  type MovedStart,
+  type RaceFault,
+  type RacePoint,
+  type Variation,
+} from '../../../analysis/search/races/variation.ts';
 import { defaultLimits } from '../../../analysis/search/search.ts';
 import type { TraceRecord } from '../../../trace/record.ts';
 import type { DesignCase, DesignRun } from '../design.ts';
 import { ampleRecords } from '../hidden-hangs.ts';
+import { disturbanceOf, faultPoints } from './fault-points.ts';
 import {
   brokenAsWritten,
+  brokenDespiteWaiters,
   isLoss,
   judgeRun,
   type BrokenRun,
@@ -29,10 +32,12 @@ import {
   type DisturbedRun,
   type UnjudgedReason,
 } from './judge-run.ts';
-import { numberedMessages, parseMessage, sendsBetween } from './messages.ts';
-import { deadlinesOf, designShape, isCrash, isExpiry, turnOf, waitsIn } from './read-run.ts';
+import type { KnownHarms } from './known-harms.ts';
+import { parseMessage, sendsBetween } from './messages.ts';
+import { callsIn, deadlinesOf, designShape, isCrash, isExpiry, turnOf, waitsIn } from './read-run.ts';
+import { covers, type SearchScope } from './scope.ts';
 
-/** A TTL of an hour or more is meant to outlast any fault, so outwaiting it would prove nothing. */
+/** A TTL of an hour or more is meant to outlast any fault, so outwaiting it would prove nothing, unless `assume` allows that. */
 const outlastsFaultsMs = 3_600_000;
 /** Code that compares clock readings may have a limit that no run shows. */
 const clockReachMs = 30 * 60_000;
@@ -44,11 +49,11 @@ export class CaseSubject implements RaceSubject {
   readonly deadlinesOf = deadlinesOf;
   readonly isExpiry = isExpiry;
   readonly designCase: DesignCase;
+  readonly scope: SearchScope;
   readonly calm: VariedRun;
   readonly unjudged = new Map<UnjudgedReason, { count: number; example: DisturbedRun }>();
   /** By participant, over all runs. */
   readonly durableFields = new Map<string, Set<string>>();
-  usesRandom = false;
   readsClock = false;
   /** The shortest timer that no disturbance outlasts. */
   unreachedMs = Infinity;
@@ -58,10 +63,18 @@ export class CaseSubject implements RaceSubject {
   #cost = 0;
   readonly #baseline: CaseBaseline;
   readonly #hasAlwaysClaim: boolean;
+  readonly #known: KnownHarms;
+  readonly #calmSites: ReadonlySet<string>;
+  /** The longest time that the scope names. */
+  readonly #statedMs: number;
 
-  constructor(designCase: DesignCase) {
+  constructor(designCase: DesignCase, scope: SearchScope, known: KnownHarms) {
     const { plan, asWritten } = designCase;
     this.designCase = designCase;
+    this.scope = scope;
+    this.#known = known;
+    this.#calmSites = new Set(callsIn(asWritten.records).map(({ site }) => site));
+    this.#statedMs = Math.max(0, ...Object.values(scope).map(({ maxMs = 0 }) => maxMs));
     this.#baseline = {
       asWritten,
       invariants: designCase.invariants(),
@@ -85,19 +98,34 @@ export class CaseSubject implements RaceSubject {
       const { count = 0, example = disturbed } = this.unjudged.get(judgement) ?? {};
       this.unjudged.set(judgement, { count: count + 1, example });
     }
-    const harm = typeof judgement === 'object' ? judgement.failure.message : undefined;
+    const isBroken = typeof judgement === 'object';
+    const harm = isBroken ? this.#newHarm(variation, judgement) : undefined;
+    const strandedHarm = judgement === 'stranded' ? brokenDespiteWaiters(disturbed)?.failure.message : undefined;
     const cost =
       disturbed.run.ending === 'endless' ? Math.min(this.#cost, this.#maxRecords(variation) ?? Infinity) : this.#cost;
-    return { ...this.#read(disturbed.run), harm, cost };
+    return { ...this.#read(disturbed.run), harm, strandedHarm, hasKnownHarm: isBroken && harm === undefined, cost };
+  }
+
+  /** A known harm doesn't become new through a second change that it doesn't need. */
+  #newHarm(variation: Variation, broken: BrokenRun): string | undefined {
+    const harm = this.#known.newIn(broken)?.failure.message;
+    const singles = singlesOf(variation);
+    if (harm === undefined || this.#known.size === 0 || singles.length < 2) return harm;
+    const isKnown = (single: Variation): boolean => {
+      const judgement = this.#judge(single, this.#play(single, this.#laterEndMs(single)));
+      return typeof judgement === 'object' && !this.#known.newIn(judgement);
+    };
+    return singles.some(isKnown) ? undefined : harm;
   }
 
   /** Keeps the run's own length, if that is enough to show the harm. */
   reproduce(harmful: Variation): BrokenRun {
-    const judgement = this.#judge(harmful, this.#play(harmful));
-    if (typeof judgement !== 'object')
-      return this.#judge(harmful, this.#play(harmful, this.#laterEndMs(harmful))) as BrokenRun;
-    const { ending, records, claims } = judgement.run;
-    if (ending !== 'endless') return judgement;
+    const played = this.#play(harmful);
+    let judgement = this.#judge(harmful, played);
+    if (typeof judgement !== 'object') judgement = this.#judge(harmful, this.#play(harmful, this.#laterEndMs(harmful)));
+    const broken = typeof judgement === 'object' ? judgement : brokenDespiteWaiters(played)!;
+    const { ending, records, claims } = broken.run;
+    if (ending !== 'endless') return this.#known.newIn(broken) ?? broken;
     // An endless design would be refused, so the run ends soon after its claim.always fails.
     const failedAtMs = (claims[0]!.atMs ?? records[claims[0]!.seq ?? 0]!.atMs) - preludeMs;
     return this.#judge(harmful, this.#play(harmful, Math.floor(Math.max(0, failedAtMs) / 100 + 1) * 100)) as BrokenRun;
@@ -115,7 +143,36 @@ export class CaseSubject implements RaceSubject {
     // Loops and heartbeats make long runs costly.
     if (asWritten.ending === 'cutShort') return Math.max(asWritten.endMs, this.#longestWaitMs + 1000);
     if (plan.sessionMs !== undefined) return endOf(variation) + pastWaitsMs;
-    return endOf(variation) + Math.max(pastWaitsMs, this.readsClock ? clockReachMs : defaultLimits.longestMs);
+    const usualMs = this.readsClock ? Math.max(clockReachMs, this.#statedMs) : defaultLimits.longestMs;
+    return endOf(variation) + Math.max(pastWaitsMs, usualMs);
+  }
+
+  roomMs(variation: Variation, { kind, fromMs, isBackwards }: RacePoint): number {
+    // `Date.now()` starts at 0, and designs don't expect it to be negative.
+    const reachMs = isBackwards ? Math.floor(fromMs - preludeMs) : this.reachMs(variation);
+    return Math.min(reachMs, this.#leftMs(variation, kind));
+  }
+
+  /** A limit is for the whole run, since two freezes of 30 s in a row are one of 60 s. */
+  #leftMs({ starts, faults }: Variation, kind: keyof SearchScope): number {
+    const written = this.cues(unchanged);
+    const usedMs =
+      kind === 'start'
+        ? starts.map(({ start, atMs }) => Math.abs(preludeMs + atMs - written[start]!.atMs))
+        : faults.map((fault) => (fault.kind === kind ? fault.lastsMs : 0));
+    return (this.scope[kind]?.maxMs ?? Infinity) - sum(usedMs);
+  }
+
+  allows(variation: Variation): boolean {
+    const { starts, faults } = variation;
+    const isInRange = ({ start, atMs }: MovedStart, index: number): boolean =>
+      this.starts({ starts: starts.toSpliced(index, 1), faults: [] }).some(
+        (range) => range.start === start && atMs >= range.minMs && atMs <= range.maxMs,
+      );
+    return (
+      starts.every(isInRange) &&
+      faults.every((fault) => covers(this.scope, fault) && this.#leftMs(variation, fault.kind) >= 0)
+    );
   }
 
   cues({ starts: moved }: Variation): { who: string; atMs: number }[] {
@@ -132,45 +189,40 @@ export class CaseSubject implements RaceSubject {
     const starts = this.cues(variation);
     const timeOf = (start: number) => starts[start]!.atMs - preludeMs;
     const inOrder = [...starts.keys()].sort((a, b) => timeOf(a) - timeOf(b));
+    const leftMs = this.#leftMs(variation, 'start');
     return inOrder.flatMap((start) => {
       const { who } = starts[start]!;
       if (who === narrator || variation.starts.some((move) => move.start === start)) return [];
+      if (!covers(this.scope, { kind: 'start', targets: [who] })) return [];
       const own = inOrder.filter((other) => starts[other]!.who === who);
       const previous = own[own.indexOf(start) - 1];
       const next = own[own.indexOf(start) + 1];
       // Starts at one instant run in the order written.
       const minMs = previous === undefined ? 0 : timeOf(previous) + Number(previous > start);
       const maxMs = next === undefined ? Infinity : timeOf(next) - Number(next < start);
-      return { start, minMs, maxMs };
+      return { start, minMs: Math.max(minMs, timeOf(start) - leftMs), maxMs: Math.min(maxMs, timeOf(start) + leftMs) };
     });
   }
 
-  moments(records: readonly TraceRecord[]): InjectionPoint[] {
-    const participants = this.designCase.plan.columns.map(({ id }) => id);
-    const limits = { maxMoments: Infinity, exemptActors: [narrator], participants, naming: numberedMessages };
-    const instants = new Set(records.map(({ atMs }) => atMs));
-    return (
-      momentsIn(records, limits, preludeMs)
-        // A design can't choose a wake order. A partition does all that a fault at a heartbeat can.
-        .filter(({ kind, first, isIdle }) => first !== 'timers' && (!isIdle || kind === 'partition'))
-        // A crash just after a step gets a time that is easier to read.
-        .map((moment) =>
-          instants.has(moment.fromMs) ? moment : { ...moment, fromMs: roundToMicros(moment.fromMs + 0.499) },
-        )
-    );
+  moments(records: readonly TraceRecord[]): RacePoint[] {
+    return faultPoints(this.designCase.plan, records, this.scope);
   }
 
-  recordOf(change: MovedStart | Candidate, records: readonly TraceRecord[]): TraceRecord | undefined {
+  newCalls(records: readonly TraceRecord[]): NewCall[] {
+    return callsIn(records).filter(({ site }) => !this.#calmSites.has(site));
+  }
+
+  recordOf(change: MovedStart | RaceFault, records: readonly TraceRecord[]): TraceRecord | undefined {
     if ('start' in change)
       return records.find(
         (record) =>
           record.kind === 'step' && record.event['start'] === change.start && record.atMs === preludeMs + change.atMs,
       );
-    if (change.kind === 'drop') return undefined;
+    if (!hasLength(change.kind) || change.kind === 'skew') return undefined;
     if (change.message !== undefined) {
       const { who, other, nth } = parseMessage(change.message);
       const sent = sendsBetween(records, who, other)[nth - 1];
-      return records.find(({ kind, cause }) => (kind === 'arrive' || kind === 'lost') && cause === sent?.seq);
+      return records.findLast(({ kind, cause }) => (kind === 'arrive' || kind === 'lost') && cause === sent?.seq);
     }
     const endMs = change.fromMs + change.lastsMs;
     return records.findLast(
@@ -189,7 +241,7 @@ export class CaseSubject implements RaceSubject {
     ];
     if (untilMs !== undefined) disturbances.push({ kind: 'runUntil', atMs: untilMs });
     const run = this.designCase.run(disturbances, maxRecords);
-    this.#cost += run.records.length;
+    this.#cost += run.records.length + (run.livelock?.records ?? 0);
     return { run, disturbances };
   }
 
@@ -216,14 +268,13 @@ export class CaseSubject implements RaceSubject {
   }
 
   readonly #holdsUntil = memoize((untilMs: number): boolean => {
-    const { run } = this.#play({ starts: [], faults: [] }, untilMs);
+    const { run } = this.#play(unchanged, untilMs);
     return run.ending !== 'endless' && !brokenAsWritten(run);
   });
 
-  #read({ plan, records, ending, usesRandom, durableFields }: DesignRun): Omit<VariedRun, 'harm' | 'cost'> {
+  #read({ plan, records, ending, durableFields }: DesignRun): Omit<VariedRun, 'harm' | 'cost'> {
     const readsClock = records.some((record) => turnOf(record)?.hasReadClock);
     this.readsClock ||= readsClock;
-    this.usesRandom ||= usesRandom;
     for (const [who, fields] of Object.entries(durableFields)) {
       const known = this.durableFields.get(who) ?? new Set();
       for (const field of fields) this.durableFields.set(who, known.add(field));
@@ -235,7 +286,7 @@ export class CaseSubject implements RaceSubject {
 
   #noteWaits({ records, endMs }: DesignRun): void {
     const { timersMs, storedMs } = waitsIn(records);
-    const isReached = (ms: number) => ms < outlastsFaultsMs || ms <= endMs;
+    const isReached = (ms: number) => ms < outlastsFaultsMs || ms <= Math.max(endMs, this.#statedMs);
     this.#longestWaitMs = Math.max(this.#longestWaitMs, ...new Set([...timersMs, ...storedMs].filter(isReached)));
     this.unreachedMs = Math.min(...timersMs.filter((ms) => !isReached(ms)));
   }
@@ -250,14 +301,6 @@ function endOf({ starts, faults }: Variation): number {
   return Math.max(
     0,
     ...starts.map(({ atMs }) => atMs),
-    ...faults.map(({ fromMs, lastsMs }) => fromMs + lastsMs - preludeMs),
+    ...faults.map(({ kind, fromMs, lastsMs }) => fromMs + (kind === 'skew' ? 0 : lastsMs) - preludeMs),
   );
-}
-
-function disturbanceOf({ kind, targets, message = '', fromMs, lastsMs: forMs }: Candidate): Disturbance {
-  if (kind === 'drop') return { kind, ...parseMessage(message) };
-  if (kind === 'delay') return { kind, ...parseMessage(message), forMs };
-  const [who = '', other = ''] = targets;
-  const atMs = roundToMicros(fromMs - preludeMs);
-  return kind === 'partition' ? { kind, who, other, atMs, forMs } : { kind, who, atMs, forMs };
 }

@@ -1,15 +1,23 @@
 import type { DesignPlan, Disturbance } from '../../../machines/program/design-protocol.ts';
 import { formatTimeOfDay } from '../../../text/duration.ts';
-import { capitalize } from '../../../text/sentence.ts';
+import { capitalize, formatList } from '../../../text/sentence.ts';
 import { operationOf } from '../../../trace/fields.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
 import type { SendRecord } from '../../../trace/record.ts';
+import { codeEffects } from '../code-effects.ts';
 import type { DesignCase, DesignRun } from '../design.ts';
+import { drawsRandom } from '../random-numbers.ts';
 import { sendsBetween, type NthMessage } from './messages.ts';
 
 /** @returns `It breaks if Noor starts at 0 s instead of 2 s.` */
-export function headingOf({ title }: DesignCase, run: DesignRun, disturbances: readonly Disturbance[]): string {
+export function headingOf(
+  { title }: DesignCase,
+  run: DesignRun,
+  disturbances: readonly Disturbance[],
+  lead = '',
+): string {
   const how = disturbances.length === 0 ? 'as written' : `if ${describeDisturbances(run, disturbances)}`;
-  return capitalize(`${title === undefined ? '' : `in “${title}”, `}it breaks ${how}.`);
+  return capitalize(`${lead}${title === undefined ? '' : `in “${title}”, `}it breaks ${how}.`);
 }
 
 export function describeDisturbances(run: DesignRun, disturbances: readonly Disturbance[]): string {
@@ -35,6 +43,7 @@ function describe(run: DesignRun, disturbance: Disturbance): string | undefined 
   const instant = (atMs: number) =>
     plan.clockMs === undefined ? exactDuration(atMs) : formatTimeOfDay(plan.clockMs + atMs);
   if (disturbance.kind === 'runUntil') return undefined;
+  if (disturbance.kind === 'seed') return describeDraws(run);
   if (disturbance.kind === 'start') {
     const { who, atMs } = plan.starts[disturbance.start]!;
     return `${nameIn(plan, who)} starts at ${instant(disturbance.atMs)} instead of ${instant(atMs)}`;
@@ -61,6 +70,14 @@ function describe(run: DesignRun, disturbance: Disturbance): string | undefined 
   return disturbance.kind === 'pause'
     ? `${who} freezes at ${when} for ${length}`
     : `${who} crashes at ${when} and restarts ${length} later`;
+}
+
+function describeDraws({ plan, records }: DesignRun): string {
+  const drawers = records.filter(drawsRandom).map((record) => {
+    const line = codeEffects(record).find(({ type }) => type === 'usedRandom')?.line;
+    return `${nameIn(plan, participantOf(record.actor))} (${line === undefined ? 'jitter' : `line ${line}`})`;
+  });
+  return `other random numbers come up for ${formatList([...new Set(drawers)])}`;
 }
 
 /** Nobody waits for an event, so nothing throws if it fails. */

@@ -1,8 +1,15 @@
 /** Decides whether a disturbed run is a counterexample. A plain claim is about the end, which such a run may never reach. */
 
-import { preludeMs, type DesignClaim, type Disturbance } from '../../../machines/program/design-protocol.ts';
+import {
+  preludeMs,
+  resetMessage,
+  type DesignClaim,
+  type Disturbance,
+} from '../../../machines/program/design-protocol.ts';
+import { codeEffects } from '../code-effects.ts';
 import type { ClaimResult, DesignDiagnostic, DesignRun, Waiter } from '../design.ts';
 import { falseClaim, hangsOf, notableWaitMs, skippedStarts } from '../findings.ts';
+import { linesOf } from '../lines-of.ts';
 import { hasLoss } from '../waiters.ts';
 
 export interface CaseBaseline {
@@ -20,15 +27,33 @@ export interface BrokenRun extends DisturbedRun {
   failure: DesignDiagnostic & { kind: 'claim' | 'hang' | 'mistake' };
 }
 
-/** A `livelock` is endless although nothing was lost. That is suspicious, but a limit can't show that it would never end. */
-export type UnjudgedReason = 'stranded' | 'stuck' | 'skipped' | 'cutShort' | 'endless' | 'livelock';
+/** A `livelock` is endless although nothing was lost, but something may yet end its loop. */
+export type UnjudgedReason =
+  | 'stranded'
+  | 'uncaught'
+  | 'stuck'
+  | 'skipped'
+  | 'cutShort'
+  | 'endless'
+  | 'livelock'
+  | 'skewed';
 
 /** Undefined if every claim holds. */
 export type RunJudgement = BrokenRun | UnjudgedReason | undefined;
 
+/** @returns the lines that reproduce the run when they are appended to the design. */
+export function linesFor({ run, disturbances }: DisturbedRun): string[] {
+  return linesOf(run.plan, [...disturbances, ...run.knockOnFaults]);
+}
+
 export function brokenAsWritten(run: DesignRun): BrokenRun | undefined {
   const written = { run, disturbances: [] };
   return brokenBy(falseClaims(run), written) ?? brokenByEnding(written);
+}
+
+/** For a run that is unjudged only because somebody is left waiting, when another run has shown that the waiter doesn't matter. */
+export function brokenDespiteWaiters(disturbed: DisturbedRun): BrokenRun | undefined {
+  return brokenBy(falseClaims(disturbed.run), disturbed);
 }
 
 /** @param withAmpleTime repeats the run with a later `runUntil`; undefined if it has none, or the undisturbed run fails at that length. */
@@ -39,6 +64,9 @@ export function judgeRun(
 ): RunJudgement {
   const { run } = disturbed;
   const failed = falseClaims(run);
+  // A claim reads the true time, so a deadline from a wrong clock would make it false for no reason.
+  const isSkewed = disturbed.disturbances.some(({ kind }) => kind === 'skew');
+  if (isSkewed && failed.length > 0 && failed.every(({ hasReadClock }) => hasReadClock)) return 'skewed';
   const certain = failed.filter(({ claim }) => claim.kind === 'always');
   const broken = brokenBy(certain, disturbed) ?? brokenByEnding(disturbed);
   if (broken) return broken;
@@ -48,6 +76,7 @@ export function judgeRun(
   if (waiting.length > 0) return brokenByEnding({ ...disturbed, run: { ...run, ending: 'hang', waiting } });
   if (failed.length === 0) return isStuck ? 'stuck' : undefined;
   if (skipsStart(baseline, disturbed) && invariantsAmong(failed, baseline).length === 0) return 'skipped';
+  if (endsByFailedCall(disturbed)) return brokenBy(invariantsAmong(failed, baseline), disturbed) ?? 'uncaught';
   const longer = withAmpleTime();
   if (longer && run.ending === 'cutShort') return judgeLonger(baseline, longer, run.endMs);
   // Even when all code has finished, `runUntil` may have been waiting for a key to expire.
@@ -56,6 +85,14 @@ export function judgeRun(
   return (
     brokenBy(invariantsAmong(failed, baseline), disturbed) ?? (run.ending === 'cutShort' ? 'cutShort' : 'stranded')
   );
+}
+
+/** A design without a `catch` says nothing of what follows an error, just as one without a timeout says nothing of a loss. */
+function endsByFailedCall({ run, disturbances }: DisturbedRun): boolean {
+  if (!disturbances.some(({ kind }) => kind === 'fail')) return false;
+  return run.records
+    .flatMap(codeEffects)
+    .some((each) => each.type === 'marked' && each.mark.is === 'uncaught' && each.mark.text.includes(resetMessage));
 }
 
 /** Work that nobody began can't be expected to be done. */
@@ -118,7 +155,7 @@ function isStuckByTiming({ asWritten }: CaseBaseline, { run, disturbances }: Dis
   );
 }
 
-export const isLoss = ({ kind }: Pick<Disturbance, 'kind'>): boolean => kind === 'drop' || kind === 'kill';
+export const isLoss = ({ kind }: { kind: string }): boolean => ['drop', 'fail', 'kill', 'halt'].includes(kind);
 
 /** A loop elsewhere can keep a deadlocked run going. @returns the waits that neither a loss nor the run as written explains. */
 function suspectWaiters({ asWritten }: CaseBaseline, run: DesignRun): Waiter[] {

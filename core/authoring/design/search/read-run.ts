@@ -1,8 +1,15 @@
 /** What the search needs to know of a design's records. */
 
 import { sum } from '../../../collections/sum.ts';
-import { expiryTimer, preludeMs, type TurnSummary } from '../../../machines/program/design-protocol.ts';
+import {
+  expiryTimer,
+  preludeMs,
+  zookeeperId,
+  type ParticipantEffect,
+  type TurnSummary,
+} from '../../../machines/program/design-protocol.ts';
 import { hashOf } from '../../../analysis/search/attempts.ts';
+import type { NewCall } from '../../../analysis/search/races/subject.ts';
 import { machineOf, participantOf } from '../../../trace/participant-of.ts';
 import type { StepRecord, TraceRecord } from '../../../trace/record.ts';
 import { codeEffects } from '../code-effects.ts';
@@ -39,6 +46,27 @@ export function waitsIn(records: readonly TraceRecord[]): { timersMs: number[]; 
       for (const digits of json?.match(/\d+/g) ?? []) storedMs.push(Number(digits) + preludeMs - record.atMs);
   }
   return { timersMs, storedMs };
+}
+
+/** @returns the first call that each participant makes at each place in the code. */
+export function callsIn(records: readonly TraceRecord[]): NewCall[] {
+  const calls = new Map<string, NewCall>();
+  for (const record of records)
+    for (const effect of codeEffects(record)) {
+      const call = callOf(effect);
+      if (!call) continue;
+      const site = `${record.actor} ${effect.line} ${call.method}`;
+      if (!calls.has(site))
+        calls.set(site, { site, between: [participantOf(record.actor), call.to], atMs: record.atMs });
+    }
+  return [...calls.values()];
+}
+
+function callOf(effect: ParticipantEffect): { to: string; method: string } | undefined {
+  if (effect.type === 'post' && effect.message.type === 'invoke')
+    return { to: participantOf(effect.to), method: effect.message.method };
+  const isRequest = effect.type === 'marked' && effect.mark.is === 'zk' && effect.mark.step === 'request';
+  return isRequest ? { to: zookeeperId, method: (effect.mark as { method: string }).method } : undefined;
 }
 
 /** Further rounds of a loop don't make a new shape. */
@@ -82,18 +110,22 @@ export function isCrash(record: TraceRecord): boolean {
   return record.kind === 'fault' && record.fault.type === 'kill' && record.change === 'begins';
 }
 
-function describeTurn(step: StepRecord, readsClock: boolean): string {
+/** Who ran which lines, and called whom. */
+export function pathOf(step: StepRecord): string {
   let path = step.actor;
-  let values = '';
   for (const effect of codeEffects(step)) {
     path += ` ${effect.line}`;
-    if (effect.type === 'post') {
-      path += `${effect.to}${effect.message.scope.origin}`;
-      values += effect.message.json;
-    } else if (effect.type === 'turnEnded') {
-      path += `:${effect.lines}`;
-      values += effect.changes.join();
-    }
+    if (effect.type === 'post') path += `${effect.to}${effect.message.scope.origin}`;
+    else if (effect.type === 'turnEnded') path += `:${effect.lines}`;
   }
-  return path + (readsClock ? values.replace(/[\d.]+/g, '') : values);
+  return path;
+}
+
+function describeTurn(step: StepRecord, readsClock: boolean): string {
+  let values = '';
+  for (const effect of codeEffects(step)) {
+    if (effect.type === 'post') values += effect.message.json;
+    else if (effect.type === 'turnEnded') values += effect.changes.join();
+  }
+  return pathOf(step) + (readsClock ? values.replace(/[\d.]+/g, '') : values);
 }

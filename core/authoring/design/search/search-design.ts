@@ -1,12 +1,22 @@
 import { sum } from '../../../collections/sum.ts';
 import type { Disturbance } from '../../../machines/program/design-protocol.ts';
+import type { Assumptions } from '../../../machines/program/assumptions.ts';
 import { RaceSearch, type RaceCounts } from '../../../analysis/search/races/race-search.ts';
 import type { Design, DesignRun } from '../design.ts';
-import { linesOf } from '../lines-of.ts';
+import { describeStated } from './assumptions-text.ts';
 import { CaseSubject } from './case-subject.ts';
 import { headingOf } from './heading.ts';
-import { brokenAsWritten, type BrokenRun } from './judge-run.ts';
-import { summaryOf, type SummaryParagraph } from './summary.ts';
+import { brokenAsWritten, linesFor, type BrokenRun } from './judge-run.ts';
+import { KnownHarms } from './known-harms.ts';
+import { assumedScope, outsideScope, type SearchScope } from './scope.ts';
+import { countUnjudged, summaryOf, type QuietSearch, type SummaryParagraph } from './summary.ts';
+
+export interface DesignSearchOptions {
+  /** How many counterexamples to find and set aside first. */
+  another?: number;
+  /** How many times to multiply the budget. */
+  longer?: number;
+}
 
 /** The progress and result of a search, as plain data. */
 export interface DesignSearch {
@@ -40,44 +50,133 @@ export interface DesignCounterexample {
   disturbances: Disturbance[];
   /** Appending these to the design reproduces the run. */
   lines: string[];
+  /** What the design's `assume` says, which this run is within. */
+  assumed: string[];
 }
+
+interface BrokenCase {
+  caseIndex: number;
+  broken: BrokenRun;
+}
+
+type SearchSteps<Result> = Generator<DesignSearch, Result>;
+
+const longerFactor = 5;
+/** The budget for what breaks outside the assumptions, as a share of the main one. */
+const outsideShare = 0.15;
 
 /**
  * Looks for the simplest counterexample in any case. Yields after every run, so the caller can stop at any point.
  *
  * @throws {ProgramError} if a run exceeds a limit of the sandbox.
  */
-export function* searchDesign(design: Design): Generator<DesignSearch, DesignSearch> {
-  const subjects = design.cases.map((designCase) => new CaseSubject(designCase));
-  const search = new RaceSearch(subjects);
+export function* searchDesign(design: Design, options: DesignSearchOptions = {}): SearchSteps<DesignSearch> {
+  const { another = 0, longer = 0 } = options;
+  const known = design.cases.map(() => new KnownHarms());
+  for (let round = 0; ; round++) {
+    const search = new DesignSearchRound(
+      design,
+      known,
+      longerFactor ** longer,
+      (part) => (round + part) / (another + 1),
+    );
+    const found = yield* search.steps();
+    if (!found || round === another || found.broken.disturbances.length === 0) return search.result(found);
+    known[found.caseIndex]!.add(found.broken);
+  }
+}
 
-  function report(part = 1): DesignSearch {
-    const { runs, tried, isCutShort } = search.count;
-    const unjudged = sum(subjects.flatMap((subject) => [...subject.unjudged.values()].map(({ count }) => count)));
-    return { runs: subjects.length + runs, part, tried: { ...tried }, unjudged, isCutShort, summary: [] };
+/** One search within the assumptions and, if that is quiet, a short one outside them. */
+class DesignSearchRound {
+  readonly #design: Design;
+  readonly #known: readonly KnownHarms[];
+  readonly #effort: number;
+  readonly #overallPart: (part: number) => number;
+  readonly #subjects: CaseSubject[];
+  readonly #search: RaceSearch<CaseSubject>;
+  #outside: QuietSearch['outside'];
+
+  constructor(design: Design, known: readonly KnownHarms[], effort: number, overallPart: (part: number) => number) {
+    this.#design = design;
+    this.#known = known;
+    this.#effort = effort;
+    this.#overallPart = overallPart;
+    this.#subjects = this.#subjectsIn(assumedScope);
+    this.#search = new RaceSearch(this.#subjects, effort);
   }
 
-  function reportBroken(caseIndex: number, { run, disturbances, failure }: BrokenRun): DesignSearch {
-    const heading = headingOf(design.cases[caseIndex]!, run, disturbances);
-    const lines = linesOf(run.plan, disturbances);
-    const compared = { ...run, asWritten: design.cases[caseIndex]!.asWritten };
-    return { ...report(), counterexample: { caseIndex, ...failure, heading, run: compared, disturbances, lines } };
+  #subjectsIn(scopeOf: (assumed: Assumptions | undefined) => SearchScope): CaseSubject[] {
+    return this.#design.cases.map(
+      (each, index) => new CaseSubject(each, scopeOf(each.plan.assumed), this.#known[index]!),
+    );
   }
 
-  for (const [caseIndex, { asWritten }] of design.cases.entries()) {
-    const broken = brokenAsWritten(asWritten);
-    if (broken) return reportBroken(caseIndex, broken);
+  *steps(): SearchSteps<BrokenCase | undefined> {
+    for (const [caseIndex, { asWritten }] of this.#design.cases.entries()) {
+      const broken = brokenAsWritten(asWritten);
+      if (broken) return { caseIndex, broken };
+    }
+    for (const part of this.#search.steps()) yield this.#progress(part / (1 + outsideShare));
+    const { found } = this.#search;
+    if (!found) return yield* this.#searchOutside();
+    return { caseIndex: this.#subjects.indexOf(found.subject), broken: found.subject.reproduce(found.variation) };
   }
-  const summarize = () => (search.found ? [] : summaryOf(subjects, search.count, report().runs));
-  // Most progress reports are never read.
-  for (const part of search.steps())
-    yield {
-      ...report(part),
+
+  /** @returns a counterexample only if it turns out to be within the assumptions. */
+  *#searchOutside(): SearchSteps<BrokenCase | undefined> {
+    const subjects = this.#subjectsIn(outsideScope);
+    const search = new RaceSearch(subjects, this.#effort * outsideShare);
+    for (const part of search.steps()) yield this.#progress((1 + part * outsideShare) / (1 + outsideShare));
+    if (!search.found) return undefined;
+    const { subject, variation } = search.found;
+    const caseIndex = subjects.indexOf(subject);
+    const broken = subject.reproduce(variation);
+    if (this.#subjects[caseIndex]!.allows(variation)) return { caseIndex, broken };
+    const heading = headingOf(subject.designCase, broken.run, broken.disturbances, 'outside these assumptions, ');
+    this.#outside = { heading, lines: linesFor(broken) };
+    return undefined;
+  }
+
+  #counts(part: number): Omit<DesignSearch, 'summary'> {
+    const { runs, tried, isCutShort } = this.#search.count;
+    const unjudged = countUnjudged(this.#subjects);
+    return { runs: this.#subjects.length + runs, part, tried: { ...tried }, unjudged, isCutShort };
+  }
+
+  #summary(): SummaryParagraph[] {
+    const { found, count } = this.#search;
+    if (found) return [];
+    const known = sum(this.#known.map(({ size }) => size));
+    return summaryOf({ subjects: this.#subjects, count, runs: this.#counts(1).runs, known, outside: this.#outside });
+  }
+
+  #progress(part: number): DesignSearch {
+    const summarize = (): SummaryParagraph[] => this.#summary();
+    return {
+      ...this.#counts(this.#overallPart(part)),
+      // Most progress reports are never read.
       get summary() {
         return summarize();
       },
     };
-  if (!search.found) return { ...report(), summary: summarize() };
-  const { subject, variation } = search.found;
-  return reportBroken(subjects.indexOf(subject), subject.reproduce(variation));
+  }
+
+  result(found: BrokenCase | undefined): DesignSearch {
+    if (!found) return { ...this.#counts(1), summary: this.#summary() };
+    return { ...this.#counts(1), summary: [], counterexample: counterexampleOf(this.#design, found) };
+  }
+}
+
+function counterexampleOf({ cases }: Design, { caseIndex, broken }: BrokenCase): DesignCounterexample {
+  const { run, disturbances, failure } = broken;
+  const designCase = cases[caseIndex]!;
+  return {
+    caseIndex,
+    ...failure,
+    heading: headingOf(designCase, run, disturbances),
+    run: { ...run, asWritten: designCase.asWritten },
+    disturbances,
+    lines: linesFor(broken),
+    assumed: disturbances.length > 0 ? describeStated([designCase]) : [],
+  };
 }

@@ -4,17 +4,27 @@ import { sum } from '../../../collections/sum.ts';
 import type { RaceCounts } from '../../../analysis/search/races/race-search.ts';
 import { counted, formatCount } from '../../../text/count.ts';
 import { formatLongDuration } from '../../../text/duration.ts';
-import { formatFirst, formatList } from '../../../text/sentence.ts';
-import { linesOf } from '../lines-of.ts';
+import { formatList } from '../../../text/sentence.ts';
+import { describeImplied, describeStated } from './assumptions-text.ts';
 import type { CaseSubject } from './case-subject.ts';
-import { describeDisturbances, exactDuration, nameIn } from './heading.ts';
-import type { UnjudgedReason } from './judge-run.ts';
+import { describeDisturbances } from './heading.ts';
+import { linesFor, type UnjudgedReason } from './judge-run.ts';
 
 export interface SummaryParagraph {
-  topic: 'result' | 'tried' | 'assumed' | 'unjudged';
+  topic: 'result' | 'unjudged' | 'assumed' | 'outside' | 'tried';
   text: string;
   /** Code to show after the text. */
   lines?: string[];
+}
+
+export interface QuietSearch {
+  subjects: readonly CaseSubject[];
+  count: RaceCounts;
+  runs: number;
+  /** How many counterexamples were set aside, to find another. */
+  known: number;
+  /** What breaks if the assumptions are lifted. */
+  outside?: { heading: string; lines: string[] } | undefined;
 }
 
 const unjudgedTexts: Record<UnjudgedReason, { why: string; remedy: string }> = {
@@ -25,6 +35,14 @@ const unjudgedTexts: Record<UnjudgedReason, { why: string; remedy: string }> = {
   stranded: {
     why: 'a claim was false, but somebody was left waiting for ever',
     remedy: 'Give the call a timeout, or use claim.always.',
+  },
+  uncaught: {
+    why: 'a claim was false, but a call had failed and nothing caught the error',
+    remedy: 'Catch or retry it, or use claim.always.',
+  },
+  skewed: {
+    why: 'a claim that reads the true time was false while a participant’s clock was wrong',
+    remedy: 'Claim something about what the participants do, not about their deadlines.',
   },
   stuck: {
     why: 'somebody waited for ever, because of either a deadlock or a fault that the design injects',
@@ -44,20 +62,32 @@ const unjudgedTexts: Record<UnjudgedReason, { why: string; remedy: string }> = {
   },
 };
 
-export function summaryOf(subjects: readonly CaseSubject[], count: RaceCounts, runs: number): SummaryParagraph[] {
+export function summaryOf(search: QuietSearch): SummaryParagraph[] {
+  const { subjects, count, outside } = search;
   const reasons = Object.keys(unjudgedTexts) as UnjudgedReason[];
+  const stated = describeStated(subjects.map(({ designCase }) => designCase));
   return [
-    { topic: 'result', text: describeResult(subjects, runs) },
-    { topic: 'tried', text: describeTried(count) },
-    { topic: 'assumed', text: describeAssumptions(subjects) + describeDurable(subjects) },
+    { topic: 'result', text: describeResult(search) },
     ...reasons.flatMap((reason) => describeUnjudged(subjects, reason) ?? []),
+    { topic: 'assumed', text: [...stated, describeImplied(subjects)].join(' ') },
+    ...(outside ? [{ topic: 'outside' as const, text: outside.heading, lines: outside.lines }] : []),
+    { topic: 'tried', text: describeTried(count) + describeUntried(count) },
   ];
 }
 
-function describeResult(subjects: readonly CaseSubject[], runs: number): string {
+export function countUnjudged(subjects: readonly CaseSubject[]): number {
+  return sum(subjects.flatMap(({ unjudged }) => [...unjudged.values()].map(({ count }) => count)));
+}
+
+function describeResult({ subjects, runs, known }: QuietSearch): string {
   const cases = subjects.map(({ designCase }) => designCase);
-  const ofCases = cases.length > 1 ? ` of ${cases.length} cases` : '';
-  const result = `No counterexample in ${counted(runs, 'runs')}${ofCases}. This is no proof.`;
+  const all = `${counted(runs, 'runs')}${cases.length > 1 ? ` of ${cases.length} cases` : ''}`;
+  const counterexample = known > 0 ? 'other kind of counterexample' : 'counterexample';
+  const unjudged = countUnjudged(subjects);
+  const result =
+    unjudged > 0
+      ? `Couldn’t judge ${formatCount(unjudged)} of ${all}, and found no ${counterexample} in the rest. This is no proof.`
+      : `No ${counterexample} in ${all}. This is no proof.`;
   const unclaimed = cases.filter(({ plan }) => plan.claims.every(({ kind }) => kind === 'bug'));
   if (unclaimed.length === 0) return result;
   const where = unclaimed.length < cases.length ? ` in ${formatList(unclaimed.map(({ title }) => `“${title}”`))}` : '';
@@ -65,51 +95,42 @@ function describeResult(subjects: readonly CaseSubject[], runs: number): string 
   return `${result} There is no claim or claim.always to break${where}, so it could find only ${sought}.`;
 }
 
-function describeTried({ tried, longestMs, isCutShort, areSinglesCutShort }: RaceCounts): string {
-  const kinds: [count: number, one: string, several: string][] = [
-    [tried.start, 'moved start', 'moved starts'],
-    [tried.delay, 'late message', 'late messages'],
-    [tried.drop, 'lost message', 'lost messages'],
-    [tried.pause, 'freeze', 'freezes'],
-    [tried.partition, 'partition', 'partitions'],
-    [tried.kill, 'crash', 'crashes'],
-    [tried.pair, 'pair of these', 'pairs of these'],
-  ];
-  const counts = kinds.flatMap(([count, one, several]) =>
-    count > 0 ? `${formatCount(count)} ${count > 1 ? several : one}` : [],
-  );
+const changeNames: Record<keyof RaceCounts['tried'], [one: string, several: string]> = {
+  start: ['moved start', 'moved starts'],
+  seed: ['other series of random numbers', 'other series of random numbers'],
+  delay: ['late message', 'late messages'],
+  drop: ['lost message', 'lost messages'],
+  fail: ['failed call', 'failed calls'],
+  duplicate: ['duplicate', 'duplicates'],
+  pause: ['freeze', 'freezes'],
+  partition: ['partition', 'partitions'],
+  kill: ['crash', 'crashes'],
+  halt: ['crash for good', 'crashes for good'],
+  skew: ['wrong clock', 'wrong clocks'],
+  pair: ['pair of these', 'pairs of these'],
+};
+
+function describeTried({ tried, longestMs }: RaceCounts): string {
+  const counts = Object.entries(changeNames).flatMap(([kind, [one, several]]) => {
+    const count = tried[kind as keyof typeof changeNames] ?? 0;
+    return count > 0 ? `${formatCount(count)} ${count > 1 ? several : one}` : [];
+  });
   if (counts.length === 0) return 'Tried only the design as written.';
-  const rest = areSinglesCutShort ? 'single disturbances and pairs' : 'pairs';
-  const budget = isCutShort ? ` The budget ran out, so some ${rest} weren’t tried.` : '';
   const longest = longestMs > 0 ? ` The longest fault lasted ${formatLongDuration(longestMs)}.` : '';
-  return `Tried ${formatList(counts)}.${longest}${budget}`;
+  return `Tried ${formatList(counts)}.${longest}`;
 }
 
-function describeAssumptions(subjects: readonly CaseSubject[]): string {
-  const unreachedMs = Math.min(...subjects.map((subject) => subject.unreachedMs));
-  const assumptions = [
-    'a run has at most two disturbances',
-    'every fault ends',
-    unreachedMs < Infinity && `nothing outlasts a TTL or timeout of ${exactDuration(unreachedMs)}`,
-    'no message is duplicated',
-    'code is atomic between awaits',
-    subjects.some(({ readsClock }) => readsClock) && 'all clocks agree',
-    subjects.some(({ usesRandom }) => usesRandom)
-      ? 'the initial data and random numbers never vary'
-      : 'the initial data never varies',
-  ];
-  return `Assumed that ${formatList(assumptions.filter((text) => text !== false))}.`;
+function describeUntried({ untried }: RaceCounts): string {
+  const shares = [
+    untried?.singles && `${formatShare(untried.singles)} of the single disturbances`,
+    untried?.pairs && `${formatShare(untried.pairs)} of the pairs`,
+  ].filter((text) => typeof text === 'string');
+  return shares.length === 0 ? '' : ` The budget ran out with ${formatList(shares)} untried, or tried only in part.`;
 }
 
-function describeDurable(subjects: readonly CaseSubject[]): string {
-  const names = subjects.flatMap(({ designCase: { plan }, durableFields }) =>
-    [...durableFields].flatMap(([who, fields]) => {
-      const isStore = plan.columns.some(({ id, kind }) => id === who && kind === 'store');
-      return (isStore ? ['keys'] : [...fields]).map((field) => `${nameIn(plan, who)}’s ${field}`);
-    }),
-  );
-  if (names.length === 0) return '';
-  return ` Every crash kept ${formatFirst([...new Set(names)], 8)}; put what a crash would erase in memory: { … }.`;
+function formatShare(share: number): string {
+  if (share < 0.01) return 'under 1%';
+  return share > 0.99 ? 'over 99%' : `about ${Math.round(share * 100)}%`;
 }
 
 function describeUnjudged(subjects: readonly CaseSubject[], reason: UnjudgedReason): SummaryParagraph | undefined {
@@ -121,6 +142,6 @@ function describeUnjudged(subjects: readonly CaseSubject[], reason: UnjudgedReas
   const { why, remedy } = unjudgedTexts[reason];
   const inCase = designCase.title === undefined ? '' : ` in “${designCase.title}”`;
   const how = describeDisturbances(example.run, example.disturbances);
-  const text = `Couldn’t judge ${runs}: ${why}. ${remedy} For example${inCase}, if ${how}:`;
-  return { topic: 'unjudged', text, lines: linesOf(designCase.plan, example.disturbances) };
+  const text = `In ${runs}, ${why}. ${remedy} For example${inCase}, if ${how}:`;
+  return { topic: 'unjudged', text, lines: linesFor(example) };
 }

@@ -201,6 +201,29 @@ declare namespace ZootropeDesign {
     skew(who: Who, time: Time): Promise<void>;
     /** Moves the first `at` of a participant, or the `nth`. */
     startAt(who: Who, time: Time, options?: NthOptions): void;
+    /** Gives the whole run other random numbers. The usual seed is 1. */
+    seed(seed: number): void;
+  }
+
+  /** A time (at most this long, in all, in one run), who can be hit, or whether the fault can happen. */
+  type Limit = Time | readonly Who[] | boolean;
+
+  /** The keys are the members of `fault`. For a message, a list names its receivers. */
+  interface Assumptions {
+    /** A time is how far starts can move. */
+    startAt?: Limit;
+    delay?: Limit;
+    drop?: readonly Who[] | boolean;
+    fail?: readonly Who[] | boolean;
+    /** It counts only if it is named. A time is how much later the copy can arrive. */
+    duplicate?: Limit;
+    pause?: Limit;
+    partition?: Limit;
+    /** A time is how long a restart can take. `Infinity` adds crashes for good. */
+    kill?: Limit;
+    /** It counts only if it is named. */
+    skew?: Limit;
+    seed?: boolean;
   }
 
   interface Claims {
@@ -276,6 +299,9 @@ declare function breaker(
 
 /** A fault begins now: `at('5s', () => fault.kill(db))`. */
 declare const fault: ZootropeDesign.Faults;
+
+/** Limits the faults that `break` holds against the design: `assume({ pause: '30s', fail: false })`. It changes no run. */
+declare function assume(assumptions: ZootropeDesign.Assumptions): void;
 
 /** Must be true at the end. Only the function is checked, not the text. */
 declare const claim: ZootropeDesign.Claims;

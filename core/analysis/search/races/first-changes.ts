@@ -1,0 +1,58 @@
+import { sum } from '../../../collections/sum.ts';
+import type { RaceSubject, VariedRun } from './subject.ts';
+import { kindOf, lengthOf, unchanged, type ChangeKind, type Variation } from './variation.ts';
+
+/** A kill that lasts this long only erases memory. */
+export const briefMs = 1;
+
+/** The harmless single changes of one subject that are worth adding a second to. */
+export class FirstChanges {
+  /** By a call that the calm run never makes, the shortest fault that leads to it. */
+  readonly byNewCall = new Map<string, Variation>();
+  /** By kind, one for each distinct shape. */
+  readonly #byShape = new Map<ChangeKind, Map<string, Variation>>();
+  readonly #seen = new Set<string>();
+  readonly #omitted: ChangeKind[] = [];
+  readonly #subject: RaceSubject;
+  readonly #maxPerKind: number;
+
+  /** @param maxPerKind bounds the memory. */
+  constructor(subject: RaceSubject, maxPerKind: number) {
+    this.#subject = subject;
+    this.#maxPerKind = maxPerKind;
+  }
+
+  ofKind(kind: ChangeKind): Variation[] {
+    return [...(this.#byShape.get(kind)?.values() ?? [])];
+  }
+
+  /** @returns how many there was no room for. */
+  countOmitted(kinds: readonly ChangeKind[]): number {
+    return sum(this.#omitted.map((kind) => Number(kinds.includes(kind))));
+  }
+
+  add(variation: Variation, run: VariedRun): void {
+    if (variation.faults.length > 0) this.#addNewCalls(variation, run);
+    const key = this.#keyOf(variation, run);
+    if (this.#seen.has(key) || key === String(this.#subject.calm.shape)) return;
+    this.#seen.add(key);
+    const kind = kindOf(variation);
+    const alike = this.#byShape.get(kind) ?? new Map<string, Variation>();
+    if (alike.size < this.#maxPerKind) this.#byShape.set(kind, alike.set(key, variation));
+    else this.#omitted.push(kind);
+  }
+
+  #keyOf({ faults: [fault] }: Variation, { shape, hasHiddenDeadlines }: VariedRun): string {
+    // The longest delay may have passed a deadline that only a second change reveals.
+    const isLongest =
+      hasHiddenDeadlines && fault?.kind === 'delay' && fault.lastsMs >= this.#subject.roomMs(unchanged, fault) - 1;
+    return isLongest ? fault.message! : String(shape);
+  }
+
+  #addNewCalls(variation: Variation, { records }: VariedRun): void {
+    for (const { site } of this.#subject.newCalls(records)) {
+      const rival = this.byNewCall.get(site);
+      if (!rival || lengthOf(variation) < lengthOf(rival)) this.byNewCall.set(site, variation);
+    }
+  }
+}

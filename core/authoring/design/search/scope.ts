@@ -1,0 +1,61 @@
+/** Which changes a search may make to a design's run, given its `assume`. */
+
+import { raceKinds, type ChangeKind, type RacePoint } from '../../../analysis/search/races/variation.ts';
+import type { Assumption, Assumptions, FaultName } from '../../../machines/program/assumptions.ts';
+
+interface ChangeLimit extends Pick<Assumption, 'maxMs' | 'who'> {
+  /** Only messages that nobody awaits. */
+  isForEvents?: boolean;
+}
+
+/** A kind that is absent isn't tried. */
+export type SearchScope = Partial<Record<ChangeKind, ChangeLimit>>;
+
+const changeKinds = ['start', ...raceKinds] as const;
+/** Most correct designs aren't meant to survive these. */
+const onlyIfNamed: readonly ChangeKind[] = ['duplicate', 'skew', 'halt'];
+
+function faultNameOf(kind: ChangeKind): FaultName {
+  if (kind === 'start') return 'startAt';
+  return kind === 'halt' ? 'kill' : kind;
+}
+
+function limitOf(kind: ChangeKind, assumed: Assumptions): ChangeLimit | undefined {
+  const assumption = assumed[faultNameOf(kind)];
+  if (kind === 'halt') return assumption?.isForGood ? {} : undefined;
+  if (!assumption) return onlyIfNamed.includes(kind) ? undefined : {};
+  return assumption.who?.length === 0 ? undefined : assumption;
+}
+
+function scopeOf(limitFor: (kind: ChangeKind) => ChangeLimit | undefined): SearchScope {
+  return Object.fromEntries(changeKinds.map((kind) => [kind, limitFor(kind)]).filter(([, limit]) => limit));
+}
+
+/** What decides the verdict. */
+export function assumedScope(assumed: Assumptions = {}): SearchScope {
+  return scopeOf((kind) => limitOf(kind, assumed));
+}
+
+/** The kinds that the assumptions limit or leave out, without their limits. An assumption can hide a bug. */
+export function outsideScope(assumed: Assumptions = {}): SearchScope {
+  const scope = scopeOf((kind) => {
+    const limit = limitOf(kind, assumed);
+    if (kind === 'halt' || (limit && limit.maxMs === undefined && !limit.who)) return undefined;
+    // A network doesn't repeat a call by itself, but a broker does deliver an event twice.
+    return { isForEvents: kind === 'duplicate' && !limit };
+  });
+  // A fault often does harm only once a start is moved next to it.
+  const start = Object.keys(assumed).length > 0 ? limitOf('start', assumed) : undefined;
+  return { ...(start && { start }), ...scope };
+}
+
+/** Whether a change to these participants is in the scope, whatever its size. */
+export function covers(
+  scope: SearchScope,
+  { kind, targets }: Pick<RacePoint, 'targets'> & { kind: ChangeKind },
+): boolean {
+  const limit = scope[kind];
+  // A message's last target is its receiver. A partition hits both sides.
+  const victims = kind === 'partition' ? targets : targets.slice(-1);
+  return limit !== undefined && (!limit.who || victims.some((who) => limit.who!.includes(who)));
+}
