@@ -42,7 +42,11 @@ export class FirstChanges {
     else this.#omitted.push(kind);
   }
 
-  #keyOf({ faults: [fault] }: Variation, { shape, hasHiddenDeadlines }: VariedRun): string {
+  #keyOf(variation: Variation, { shape, hasHiddenDeadlines }: VariedRun): string {
+    const [fault] = variation.faults;
+    // It may look like a smaller one, and yet add up with a change of another kind.
+    if (this.#subject.isAtLimit(variation))
+      return JSON.stringify([shape, variation.starts, fault?.kind, fault?.targets, fault?.isBackwards]);
     // The longest delay may have passed a deadline that only a second change reveals.
     const isLongest =
       hasHiddenDeadlines && fault?.kind === 'delay' && fault.lastsMs >= this.#subject.roomMs(unchanged, fault) - 1;

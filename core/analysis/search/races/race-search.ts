@@ -129,7 +129,11 @@ export class RaceSearch<Subject extends RaceSubject> {
     const groups = to?.map((kind) => firsts.ofKind(kind).filter((first) => !isBrief || lengthOf(first) <= briefMs));
     coverage.bases += groups ? groups.flat().length + firsts.countOmitted(to!) : 1;
     return (groups ?? [[unchanged]]).map((group) =>
-      fairly(group.map((variation, position) => this.#extend({ subject, variation }, { kinds, coverage, isBrief, position }))),
+      fairly(
+        group.map((variation, position) =>
+          this.#extend({ subject, variation }, { kinds, coverage, isBrief, position }),
+        ),
+      ),
     );
   }
 
@@ -155,22 +159,25 @@ export class RaceSearch<Subject extends RaceSubject> {
     const sweeps = kinds.map((kind) =>
       kind === 'start'
         ? starts.map((range) => this.#moveStart(base, range))
-        : rotated(interleaved(moments.filter((each) => each.kind === kind)), position).map((each) => this.#inject(base, each, isBrief)),
+        : rotated(interleaved(moments.filter((each) => each.kind === kind)), position).map((each) =>
+            this.#inject(base, each, isBrief),
+          ),
     );
     const counted = coverage?.begin(sweeps) ?? sweeps;
     yield cost;
     yield* fairly(counted.map(fairly));
   }
 
-  #moveStart(base: Varied<Subject>, { start, minMs, maxMs }: StartRange): CostedSteps {
+  *#moveStart(base: Varied<Subject>, { start, minMs, maxMs }: StartRange): CostedSteps {
     const latestMs = Math.min(maxMs, base.subject.reachMs(base.variation));
-    return sweep({
+    yield* sweep({
       minMs,
       maxMs: () => (lengthOf(base.variation) > this.#toBeatMs() ? 0 : latestMs),
       firstMs: minMs,
       includesTies: base.variation === unchanged,
       probe: (atMs) => this.#probe(base, { start, atMs }),
     });
+    yield* this.#probeAtLimit(base, { start, atMs: latestMs });
   }
 
   *#inject(base: Varied<Subject>, moment: RacePoint & { restMs: number }, isBrief: boolean): CostedSteps {
@@ -186,6 +193,13 @@ export class RaceSearch<Subject extends RaceSubject> {
       includesTies: base.variation === unchanged,
       probe,
     });
+    yield* this.#probeAtLimit(base, { ...point, lastsMs: roomMs });
+  }
+
+  /** A sweep needs no run at the end of its range, but pairs do. */
+  *#probeAtLimit(base: Varied<Subject>, change: MovedStart | RaceFault): CostedSteps {
+    if (base.variation === unchanged && !this.found && base.subject.isAtLimit(withChange(unchanged, change)))
+      yield this.#probe(base, change).cost;
   }
 
   #toBeatMs(): number {

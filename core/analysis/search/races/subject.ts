@@ -19,7 +19,7 @@ export interface NewCall {
 export interface VariedRun {
   records: readonly TraceRecord[];
   harm: string | undefined;
-  /** What would be its harm if nobody were left waiting. */
+  /** What would be its harm if nobody were left waiting, or with an error that it doesn't catch. */
   strandedHarm?: string | undefined;
   /** An earlier search has reported how it breaks, so it has no `harm`. */
   hasKnownHarm?: boolean;
@@ -46,6 +46,8 @@ export interface RaceSubject {
   roomMs(variation: Variation, point: RacePoint): number;
   /** Whether it is within what the search may try. */
   allows(variation: Variation): boolean;
+  /** Whether a single change is as large as the search may make it, by a limit that was stated. */
+  isAtLimit(single: Variation): boolean;
   /** The starts that can still move. */
   starts(variation: Variation): StartRange[];
   /** When each participant is due to start, in the time of the records. */

@@ -10,6 +10,7 @@ import { sum } from '../../../collections/sum.ts';
 import type { NewCall, RaceSubject, StartRange, VariedRun } from '../../../analysis/search/races/subject.ts';
 import {
   hasLength,
+  kindOf,
   singlesOf,
   unchanged,
   type MovedStart,
@@ -100,7 +101,10 @@ export class CaseSubject implements RaceSubject {
     }
     const isBroken = typeof judgement === 'object';
     const harm = isBroken ? this.#newHarm(variation, judgement) : undefined;
-    const strandedHarm = judgement === 'stranded' ? brokenDespiteWaiters(disturbed)?.failure.message : undefined;
+    const strandedHarm =
+      judgement === 'stranded' || judgement === 'uncaught'
+        ? brokenDespiteWaiters(disturbed)?.failure.message
+        : undefined;
     const cost =
       disturbed.run.ending === 'endless' ? Math.min(this.#cost, this.#maxRecords(variation) ?? Infinity) : this.#cost;
     return { ...this.#read(disturbed.run), harm, strandedHarm, hasKnownHarm: isBroken && harm === undefined, cost };
@@ -161,6 +165,10 @@ export class CaseSubject implements RaceSubject {
         ? starts.map(({ start, atMs }) => Math.abs(preludeMs + atMs - written[start]!.atMs))
         : faults.map((fault) => (fault.kind === kind ? fault.lastsMs : 0));
     return (this.scope[kind]?.maxMs ?? Infinity) - sum(usedMs);
+  }
+
+  isAtLimit(single: Variation): boolean {
+    return this.#leftMs(single, kindOf(single)) === 0;
   }
 
   allows(variation: Variation): boolean {

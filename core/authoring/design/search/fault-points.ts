@@ -71,16 +71,15 @@ function callPoints(usual: readonly RacePoint[], records: readonly TraceRecord[]
   });
 }
 
-/** A start comes before a freeze of the same instant. If starts can't move freely, an earlier freeze has to hold them up. */
+/** A start comes before a fault of the same instant. If starts can't move freely, an earlier fault has to hold them up. */
 function beforeStarts(usual: readonly RacePoint[], records: readonly TraceRecord[]): RacePoint[] {
   const cues = records.filter(
     (each) => each.kind === 'step' && each.event.type === 'cue' && each.atMs >= preludeMs + 1,
   );
+  const meetsStart = ({ targets, fromMs }: RacePoint): boolean =>
+    cues.some(({ actor, atMs }) => atMs === fromMs && targets.includes(participantOf(actor)));
   return usual
-    .filter(({ kind }) => kind === 'pause')
-    .filter(({ targets, fromMs }) =>
-      cues.some(({ actor, atMs }) => atMs === fromMs && participantOf(actor) === targets[0]),
-    )
+    .filter((point) => (point.kind === 'pause' || point.kind === 'partition') && meetsStart(point))
     .map((point) => ({ ...point, fromMs: point.fromMs - 1 }));
 }
 

@@ -51,7 +51,7 @@ export function brokenAsWritten(run: DesignRun): BrokenRun | undefined {
   return brokenBy(falseClaims(run), written) ?? brokenByEnding(written);
 }
 
-/** For a run that is unjudged only because somebody is left waiting, when another run has shown that the waiter doesn't matter. */
+/** For a run that is unjudged only because of a caller that waits or throws, when another run has shown that this caller doesn't matter. */
 export function brokenDespiteWaiters(disturbed: DisturbedRun): BrokenRun | undefined {
   return brokenBy(falseClaims(disturbed.run), disturbed);
 }

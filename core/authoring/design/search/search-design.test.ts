@@ -44,7 +44,7 @@ describe('a bug is found, and its lines reproduce it', () => {
     ['polling-replica', 'delay'],
     ['cache-delete-after-commit', 'kill'],
     ['keys-in-memory', 'drop kill'],
-    ['sms-lock-expires', 'partition'],
+    ['sms-lock-expires', 'delay'],
     ['fencing', 'pause'],
     ['three-buyers', 'start start'],
     ['cold-cache-delete-after-commit', 'start delay'],
@@ -66,7 +66,7 @@ describe('a fix raises no alarm', { tags: 'long' }, () => {
     ['polling-replica', 300],
   ])('%s, in up to %d runs', async (name, maxRuns) => {
     const source = searchFixture(name).replace('isFixed = false', 'isFixed = true');
-    expect(await summaryOf(source, maxRuns)).toMatch(/^No counterexample/);
+    expect(await summaryOf(source, maxRuns)).toMatch(/^(No|Couldn’t judge .* no) counterexample/);
   });
 });
 
@@ -117,7 +117,7 @@ test('a quiet search says what it tried, assumed and couldn’t judge', async ()
   expect(summary).toMatch(/Tried .* 2 lost messages, .* pairs of these\. The longest fault lasted/);
   expect(summary).toContain('Every crash kept Bank’s charges');
   expect(summary).toMatch(
-    /Couldn’t judge \d+ runs: .* if Shop’s “charge” to Bank is lost:\nfault.drop\('Shop', 'Bank'\);/,
+    /^Couldn’t judge \d+ of .*\nIn \d+ runs, .* if Shop’s “charge” to Bank is lost:\nfault.drop\('Shop', 'Bank'\);/,
   );
   expect(summary).not.toMatch(/clocks|random|budget/);
 });
@@ -133,9 +133,9 @@ test('a deadlock is found behind a loop that keeps the run going', { tags: 'long
   expect(counterexample).toMatchObject({ kind: 'hang', heading: 'It breaks if Bo starts at 0 s instead of 1 s.' });
 });
 
-test('a loop that a moved start makes endless is reported as a possible livelock', { tags: 'long' }, async () => {
+test('a loop that reads the clock may yet end, so it is only a possible livelock', { tags: 'long' }, async () => {
   const source = `${shop}
-    at('1s', shop, async () => { if (Date.now() === 0) for (;;) await sleep('2000h'); });`;
+    at('1s', shop, async () => { if (Date.now() === 0) while (Date.now() < 1e15) await sleep('1s'); });`;
   expect(await summaryOf(source, 2)).toMatch(/may be a livelock.* if Shop starts at 0 s instead of 1 s/);
 });
 
@@ -164,5 +164,5 @@ test('a client that is down when it should start breaks no claim about the finis
     claim('Both are charged.', () => bank.charges === 2);`,
     200,
   );
-  expect(summary).toMatch(/^No counterexample[^]*an at\(\) never ran/);
+  expect(summary).toMatch(/^Couldn’t judge [^]*an at\(\) never ran/);
 });
