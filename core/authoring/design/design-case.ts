@@ -26,6 +26,7 @@ export class SandboxedCase implements DesignCase {
   readonly title: string | undefined;
   readonly plan: DesignPlan;
   readonly asWritten: DesignRun;
+  readonly inspect: DesignCase['inspect'];
   readonly #turns: TurnCache;
   readonly #names: SourceNames;
   readonly #index: number;
@@ -33,7 +34,8 @@ export class SandboxedCase implements DesignCase {
   #written: RunToJudge | undefined;
 
   /** @throws {ProgramError} if the top level has a mistake. */
-  constructor(turns: TurnCache, names: SourceNames, index: number) {
+  constructor(turns: TurnCache, names: SourceNames, index: number, inspect: DesignCase['inspect']) {
+    this.inspect = inspect;
     this.#turns = turns;
     this.#names = names;
     this.#index = index;

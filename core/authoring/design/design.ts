@@ -3,6 +3,7 @@
 import type { Actors } from '../../kernel/actor.ts';
 import type { DesignClaim, DesignPlan, Disturbance } from '../../machines/program/design-protocol.ts';
 import type { TraceRecord } from '../../trace/record.ts';
+import type { InspectedCase } from './inspect-case.ts';
 
 export interface Design<Case extends CaseRun = DesignCase> {
   /** One, unless it calls `cases`. */
@@ -46,6 +47,8 @@ export interface DesignCase extends CaseRun {
   hiddenHangs(run: DesignRun, disturbances: readonly Disturbance[]): Waiter[];
   /** The claims that are true at every step of the run as written, such as `charges <= 1`, and not only at its end. */
   invariants(): DesignClaim[];
+  /** What the claims read, and which code has run so far. Call it between runs. */
+  inspect(): InspectedCase | undefined;
 }
 
 /** Plain data. */

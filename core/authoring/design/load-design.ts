@@ -7,6 +7,7 @@ import { SandboxedCase } from './design-case.ts';
 import type { Design, DesignCase, DesignDiagnostic } from './design.ts';
 import { findingsOf, inCase, warningsOf } from './findings.ts';
 import { ignoredCode, unrefWarning } from './ignored-code.ts';
+import { inspectCase } from './inspect-case.ts';
 import { settingWarnings } from './setting-warnings.ts';
 import { turnCache } from './turn-cache.ts';
 
@@ -24,7 +25,8 @@ export function loadDesign(sandbox: Sandbox, source: string): Design {
   const names = sourceNames(program);
   const ignored = ignoredCode(program);
   const turns = turnCache(sandbox);
-  const load = (index: number): DesignCase => valid(new SandboxedCase(turns, names, index), ignored);
+  const load = (index: number): DesignCase =>
+    valid(new SandboxedCase(turns, names, index, () => inspectCase(sandbox, code, program, index)), ignored);
   const first = load(0);
   const cases = [first, ...first.plan.cases.slice(1).map((_, index) => load(index + 1))];
   return {

@@ -1,7 +1,7 @@
 /**
  * Adds markers to a reader's code, which core/guest/markers.ts implements. It adds no line break, so every line keeps its number.
  *
- *   $$.line(3)                 a statement in line 3 begins
+ *   $$.line(3, 57)             a statement in line 3, at offset 57, begins
  *   $$.resume(3, await …)      line 3 goes on
  *   f(a, $$.call(3, 'f', b))   line 3 calls `f`, whichever lines its arguments have run
  *   if ($$.condition(…))       the code makes a decision
@@ -127,8 +127,9 @@ function refusalOf(node: AnyNode, kind: ProgramKind): string | undefined {
   return node.type === 'ImportExpression' ? noImports(kind) : undefined;
 }
 
-const asBlock = (node: Node): Wrap => [node, `{$$.line(${lineOf(node)});`, '}'];
-const asExpression = (node: Node): Wrap => [node, `($$.line(${lineOf(node)}),`, ')'];
+const lineMarker = (node: Node): string => `$$.line(${lineOf(node)},${node.start})`;
+const asBlock = (node: Node): Wrap => [node, `{${lineMarker(node)};`, '}'];
+const asExpression = (node: Node): Wrap => [node, `(${lineMarker(node)},`, ')'];
 const discarded = (node: Node): Wrap => [node, ' $$.discard(', ')'];
 const discarding = (node?: Node): Wrap[] =>
   node && node.type !== 'SpreadElement' ? [[node, '$$.discarding(', ')']] : [];
@@ -195,7 +196,7 @@ function branchWraps(branch?: Node | null): Wrap[] {
 function statementWraps(statements: readonly Node[]): Wrap[] {
   return statements
     .filter(({ type }) => type !== 'FunctionDeclaration' && type !== 'EmptyStatement')
-    .map((statement) => [statement, `;$$.line(${lineOf(statement)});`, '']);
+    .map((statement) => [statement, `;${lineMarker(statement)};`, '']);
 }
 
 function callWraps({ callee, arguments: given, end }: CallExpression, source: string): Wrap[] {

@@ -7,6 +7,7 @@ import { markers } from '../markers.ts';
 import { declareAccessors, withAccessors } from './accessors.ts';
 import { noteLeftSide, noteRightSide } from './comparisons.ts';
 import { noteVariable } from './constants.ts';
+import { enterStatement } from './inspect.ts';
 import { idOf, notAwaited, packGraph, packedPromises } from './pack.ts';
 import { ownParticipant } from './participant.ts';
 import { running } from './process.ts';
@@ -49,6 +50,7 @@ function isStored(promise: Promise<unknown>): boolean {
 
 export const designMarkers = {
   ...markers,
+  line: enterStatement,
   discard,
   discarding(callback: unknown): unknown {
     if (typeof callback !== 'function') return callback;

@@ -43,6 +43,11 @@ export class Fields {
     this.#link();
   }
 
+  /** Whether any two fields share an object. */
+  get isLinked(): boolean {
+    return this.#referring.size > 0;
+  }
+
   wasDeclared(name: string): boolean {
     return this.#declared.has(name);
   }
@@ -146,7 +151,7 @@ export class Fields {
 
   /** Fields that share an object are unpacked together. A change through one changes the others. */
   #link(): void {
-    if (this.#referring.size === 0) return;
+    if (!this.isLinked) return;
     for (const [name, value] of unpackFields(this.#referring, (name) => this.#packed.get(name)!)) {
       this.#values.set(name, value);
       this.#shared.add(name);

@@ -87,9 +87,10 @@ export class GuestParticipant {
         get: (_, key) => this.#get(key),
         set: (_, key: string, value) => this.#set(key, value),
         deleteProperty: (_, key: string) => this.#delete(key),
-        has: (_, key) => isField(key),
-        ownKeys: () => this.fields.names().filter(isField),
-        getOwnPropertyDescriptor: (_, key) => (isField(key) ? { enumerable: true, configurable: true } : undefined),
+        has: (_, key) => listing(isField(key)),
+        ownKeys: () => listing(this.fields.names().filter(isField)),
+        getOwnPropertyDescriptor: (_, key) =>
+          listing(isField(key)) ? { enumerable: true, configurable: true } : undefined,
       },
     );
   }
@@ -152,14 +153,14 @@ export class GuestParticipant {
     if (!this.knows(key) && Object.hasOwn(this.fields.peek(volatileFields.memory) ?? {}, key))
       throw new TypeError(`${this.column.name} keeps "${key}" in memory. Write .memory.${key}, or declare a field too`);
     const name = key === 'status' && !this.fields.has(key) ? volatileFields.status : fieldName(key);
-    return this.#noteRead(key, this.fields.get(name), false);
+    return this.#noteRead(key, this.fields.get(name), false, name);
   }
 
-  #noteRead(name: string, value: unknown, isKey: boolean): unknown {
+  #noteRead(name: string, value: unknown, isKey: boolean, field = name): unknown {
     const { stage, reading, line } = running();
     if (stage !== 'judging') return value;
     reading.values.set(`${this.column.name}’s ${name}`, value);
-    if (isKey) reading.keyValues.push(value);
+    reading.reads.push({ who: this.column.id, name, field, value, isKey });
     if (!this.knows(name) && !this.#assigns(name))
       reading.missing.push({ who: this.column.id, name, isKey, line, known: this.fields.names().slice(0, 20) });
     return value;
@@ -203,6 +204,12 @@ export class GuestParticipant {
     if (command) this.#assertWritable(command.key);
     return this.handlerOf(method, given).run();
   }
+}
+
+/** Passes on an answer that depends on which fields exist. */
+function listing<T>(answer: T): T {
+  running().reading.hasListed = true;
+  return answer;
 }
 
 const fieldName = (key: string): string => (key === 'memory' ? volatileFields.memory : key);

@@ -19,6 +19,16 @@ import { countCall, current, emit, newProcess, type GuestProcess, type WithoutLi
 
 export type AuthorFunction = (...given: unknown[]) => unknown;
 
+export interface FieldRead {
+  who: string;
+  /** As the author wrote it, and as it is stored. */
+  name: string;
+  field: string;
+  value: unknown;
+  /** It is a store's key. */
+  isKey: boolean;
+}
+
 export interface DesignProcess extends GuestProcess {
   readonly setup: DesignSetup;
   stage: 'declaring' | 'running' | 'judging';
@@ -35,8 +45,9 @@ export interface DesignProcess extends GuestProcess {
   reading: {
     /** What it has read, by a name for the author. */
     values: Map<string, unknown>;
-    /** The values of the store keys among them. */
-    keyValues: unknown[];
+    reads: FieldRead[];
+    /** Whether it has asked which fields exist. */
+    hasListed: boolean;
     missing: MissingName[];
     /** For each comparison, its left side minus its right. */
     gaps: number[];
@@ -66,7 +77,8 @@ export const emptyTurn = (): DesignProcess['turn'] => ({
 
 export const emptyReading = (): DesignProcess['reading'] => ({
   values: new Map(),
-  keyValues: [],
+  reads: [],
+  hasListed: false,
   missing: [],
   gaps: [],
   leftSides: [],

@@ -16,12 +16,12 @@ export function verdictOf(result: unknown, test: AuthorFunction): Pick<ClaimRead
   const what = describe(result);
   const source = String(test);
   if (isNoAnswer(result, source)) throw new TypeError(notBoolean(what));
-  const { values, keyValues } = running().reading;
+  const { values, reads } = running().reading;
   const stored = valuesIn(values.values());
   const isCount = typeof result === 'number' && /\.(length|size)[\s);}]*$/.test(source);
   const isItem =
     typeof result === 'object' && [...stored].some((each) => isCollection(each) && membersOf(each).includes(result));
-  if (isCount || isItem || keyValues.includes(result)) return { holds: true };
+  if (isCount || isItem || reads.some(({ isKey, value }) => isKey && value === result)) return { holds: true };
   if (!stored.has(result)) throw new TypeError(notBoolean(what));
   return { holds: true, storedValue: what };
 }

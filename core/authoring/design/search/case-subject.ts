@@ -35,6 +35,7 @@ import {
 } from './judge-run.ts';
 import type { KnownHarms } from './known-harms.ts';
 import { parseMessage, sendsBetween } from './messages.ts';
+import { Reach } from './reach.ts';
 import { callsIn, deadlinesOf, designShape, isCrash, isExpiry, turnOf, waitsIn } from './read-run.ts';
 import { covers, type SearchScope } from './scope.ts';
 
@@ -52,6 +53,7 @@ export class CaseSubject implements RaceSubject {
   readonly designCase: DesignCase;
   readonly scope: SearchScope;
   readonly calm: VariedRun;
+  readonly reach: Reach;
   readonly unjudged = new Map<UnjudgedReason, { count: number; example: DisturbedRun }>();
   /** By participant, over all runs. */
   readonly durableFields = new Map<string, Set<string>>();
@@ -72,6 +74,7 @@ export class CaseSubject implements RaceSubject {
   constructor(designCase: DesignCase, scope: SearchScope, known: KnownHarms) {
     const { plan, asWritten } = designCase;
     this.designCase = designCase;
+    this.reach = new Reach(designCase);
     this.scope = scope;
     this.#known = known;
     this.#calmSites = new Set(callsIn(asWritten.records).map(({ site }) => site));
@@ -282,6 +285,7 @@ export class CaseSubject implements RaceSubject {
 
   #read({ plan, records, ending, durableFields }: DesignRun): Omit<VariedRun, 'harm' | 'cost'> {
     const readsClock = records.some((record) => turnOf(record)?.hasReadClock);
+    this.reach.add(records);
     this.readsClock ||= readsClock;
     for (const [who, fields] of Object.entries(durableFields)) {
       const known = this.durableFields.get(who) ?? new Set();

@@ -9,9 +9,10 @@ import { describeImplied, describeStated } from './assumptions-text.ts';
 import type { CaseSubject } from './case-subject.ts';
 import { describeDisturbances } from './heading.ts';
 import { linesFor, type UnjudgedReason } from './judge-run.ts';
+import { describeReach } from './reach.ts';
 
 export interface SummaryParagraph {
-  topic: 'result' | 'unjudged' | 'assumed' | 'outside' | 'tried';
+  topic: 'result' | 'unjudged' | 'reached' | 'assumed' | 'outside' | 'tried';
   text: string;
   /** Code to show after the text. */
   lines?: string[];
@@ -69,6 +70,7 @@ export function summaryOf(search: QuietSearch): SummaryParagraph[] {
   return [
     { topic: 'result', text: describeResult(search) },
     ...reasons.flatMap((reason) => describeUnjudged(subjects, reason) ?? []),
+    ...describeReach(subjects, search.runs).map((text) => ({ topic: 'reached' as const, text })),
     { topic: 'assumed', text: [...stated, describeImplied(subjects)].join(' ') },
     ...(outside ? [{ topic: 'outside' as const, text: outside.heading, lines: outside.lines }] : []),
     { topic: 'tried', text: describeTried(count) + describeUntried(count) },

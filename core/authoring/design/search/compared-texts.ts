@@ -1,0 +1,56 @@
+import type { AnyNode, Program } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import { didYouMean } from '../../../text/did-you-mean.ts';
+import { isClaim, propertyName, textOf } from '../../sandbox/source-names.ts';
+
+export interface ComparedText {
+  text: string;
+  /** As it would appear in a field's JSON. */
+  packed: string;
+  claimLine: number;
+  /** A similar text that the code does use. */
+  meant: string | undefined;
+}
+
+/**
+ * @returns the texts that claims compare a field with, but that the code never produces as written. One that it does
+ *   produce may well be a state that a correct design never enters.
+ */
+export function comparedTexts(program: Program): ComparedText[] {
+  const compared: { text: string; claimLine: number }[] = [];
+  const produced: string[] = [];
+  fullAncestor(program, (node, _, ancestors) => {
+    const text = 'key' in node ? '' : textOf(node);
+    if (text === '') return;
+    const claim = ancestors.find(isClaim);
+    const other = comparedWith(node, ancestors);
+    if (!claim && !other) produced.push(text);
+    if (claim && other && isStored(other)) compared.push({ text, claimLine: claim.loc!.start.line });
+  });
+  return compared.flatMap(({ text, claimLine }) => {
+    const inOtherCase = produced.find((each) => each !== text && each.toLowerCase() === text.toLowerCase());
+    if (produced.includes(text) && inOtherCase === undefined) return [];
+    return {
+      text,
+      packed: JSON.stringify(text).slice(1, -1),
+      claimLine,
+      meant: inOtherCase ?? didYouMean(text, produced),
+    };
+  });
+}
+
+/** @returns the `x` of `x === text`, `x.includes(text)` or `x.has(text)`. */
+function comparedWith(text: AnyNode, ancestors: readonly AnyNode[]): AnyNode | undefined {
+  const parent = ancestors.at(-2)!;
+  if (parent.type === 'BinaryExpression' && /^[!=]=/.test(parent.operator))
+    return parent.left === text ? parent.right : parent.left;
+  if (parent.type !== 'CallExpression' || parent.callee.type !== 'MemberExpression') return undefined;
+  return ['includes', 'has'].includes(propertyName(parent.callee) ?? '') ? parent.callee.object : undefined;
+}
+
+/** Anything else, such as `typeof x` or `list.join()`, may be a text that the claim has made. */
+function isStored(node: AnyNode): boolean {
+  if (node.type === 'ChainExpression') return isStored(node.expression);
+  if (node.type !== 'CallExpression') return node.type === 'MemberExpression';
+  return node.callee.type === 'MemberExpression' && propertyName(node.callee) === 'get';
+}

@@ -1,0 +1,151 @@
+/** The statements that no run has begun, leaving out those that the author can't have meant to run. */
+
+import type { AnyNode, IfStatement, Program } from 'acorn';
+import { full, fullAncestor } from 'acorn-walk';
+import { formatFirst, formatList } from '../../../text/sentence.ts';
+import { isClaim, propertyName, textOf } from '../../sandbox/source-names.ts';
+import type { InspectedCase } from '../inspect-case.ts';
+
+const maxPlaces = 6;
+const maxExcerpt = 30;
+
+/** The rest of a block, from its first statement that never ran. */
+interface Stretch {
+  first: AnyNode;
+  last: AnyNode;
+  /** The statements before it in its block. */
+  before: AnyNode[];
+  /** From the program down to the node that holds it. */
+  path: AnyNode[];
+}
+
+/** @param alarms the fields that a claim requires to stay unset. @returns a sentence, unless all has run. */
+export function describeUnrun({ code, program, ran }: InspectedCase, alarms: readonly string[]): string[] {
+  const stretches = unrunStretches(program, new Set(ran));
+  const flags = flagsOf(program);
+  const off = stretches.filter((stretch) => isSwitchedOff(stretch, flags));
+  const unused = usedOnlyIn(program, off);
+  const places = stretches
+    .filter((each) => !off.includes(each) && !unused.has(functionName(each)) && !raisesAlarm(each, alarms))
+    .sort((a, b) => a.first.start - b.first.start)
+    .map((each) => placeOf(each, code));
+  if (places.length === 0) return [];
+  return [`Never ran: ${places.length > maxPlaces ? formatFirst(places, maxPlaces) : formatList(places)}.`];
+}
+
+/** Only the outermost, and none in a claim. */
+function unrunStretches(program: Program, ran: ReadonlySet<number>): Stretch[] {
+  const stretches: Stretch[] = [];
+  fullAncestor(program, (node, _, ancestors) => {
+    for (const block of blocksOf(node)) {
+      const index = block.findIndex(({ start }) => !ran.has(start));
+      if (index < 0 || ancestors.some(isClaim)) continue;
+      stretches.push({
+        first: block[index]!,
+        last: block.at(-1)!,
+        before: block.slice(0, index),
+        path: [...ancestors],
+      });
+    }
+  });
+  return stretches.filter((inner) => !stretches.some((outer) => outer !== inner && contains(outer, inner.first)));
+}
+
+const contains = ({ first, last }: Stretch, { start }: AnyNode): boolean => first.start <= start && start < last.end;
+
+/** The lists of statements directly in a node. Those have markers, as in core/authoring/sandbox/instrument.ts. */
+function blocksOf(node: AnyNode): AnyNode[][] {
+  const isMarked = ({ type }: AnyNode): boolean => type !== 'FunctionDeclaration' && type !== 'EmptyStatement';
+  if (node.type === 'BlockStatement' || node.type === 'Program') return [node.body.filter(isMarked)];
+  if (node.type === 'SwitchCase') return [node.consequent.filter(isMarked)];
+  const isLoop = /^(While|For\w*)Statement$/.test(node.type) && 'body' in node;
+  const bodies = node.type === 'IfStatement' ? [node.consequent, node.alternate] : isLoop ? [node.body as AnyNode] : [];
+  return bodies.flatMap((body) => (body && body.type !== 'BlockStatement' && isMarked(body) ? [[body]] : []));
+}
+
+/** The top level's `const isFixed = true`, with which an author chooses between versions. */
+function flagsOf({ body }: Program): Map<string, boolean> {
+  const constants = body.flatMap((each) => (each.type === 'VariableDeclaration' ? each.declarations : []));
+  return new Map(
+    constants.flatMap(({ id, init }) =>
+      id.type === 'Identifier' && init?.type === 'Literal' && typeof init.value === 'boolean'
+        ? [[id.name, init.value]]
+        : [],
+    ),
+  );
+}
+
+/** @returns undefined unless the flags decide it. */
+function valueOf(test: AnyNode, flags: ReadonlyMap<string, boolean>): boolean | undefined {
+  if (test.type === 'Identifier') return flags.get(test.name);
+  if (test.type === 'ParenthesizedExpression') return valueOf(test.expression, flags);
+  if (test.type === 'UnaryExpression' && test.operator === '!') {
+    const value = valueOf(test.argument, flags);
+    return value === undefined ? undefined : !value;
+  }
+  if (test.type !== 'LogicalExpression' || test.operator === '??') return undefined;
+  const left = valueOf(test.left, flags);
+  const right = valueOf(test.right, flags);
+  const decisive = test.operator === '||';
+  return left === decisive || right === decisive ? decisive : left === right ? left : undefined;
+}
+
+/** Whether the flags always take a branch of this `if` that ends in a `return` or the like. */
+function leaves({ test, consequent, alternate }: IfStatement, flags: ReadonlyMap<string, boolean>): boolean {
+  const value = valueOf(test, flags);
+  const taken = value === undefined ? undefined : value ? consequent : alternate;
+  const last = taken?.type === 'BlockStatement' ? taken.body.at(-1) : taken;
+  return /^(Return|Throw|Break|Continue)/.test(last?.type ?? '');
+}
+
+function isSwitchedOff({ first, before, path }: Stretch, flags: ReadonlyMap<string, boolean>): boolean {
+  if (before.some((each) => each.type === 'IfStatement' && leaves(each, flags))) return true;
+  return path.some((node, depth) => {
+    if (node.type !== 'IfStatement' && node.type !== 'ConditionalExpression') return false;
+    const value = valueOf(node.test, flags);
+    return value !== undefined && (path[depth + 1] ?? first) === (value ? node.alternate : node.consequent);
+  });
+}
+
+/** @returns the names of the variables and methods that these stretches use, and no other code. */
+function usedOnlyIn(program: Program, stretches: readonly Stretch[]): Set<string | undefined> {
+  const inside = new Set<string>();
+  const outside = new Set<string>();
+  full(program, (node) => {
+    const member = node.type === 'MemberExpression' ? (propertyName(node) ?? textOf(node.property)) : undefined;
+    const name = node.type === 'Identifier' ? node.name : member;
+    if (name !== undefined) (stretches.some((stretch) => contains(stretch, node)) ? inside : outside).add(name);
+  });
+  return new Set([...inside].filter((name) => !outside.has(name)));
+}
+
+/** @returns undefined unless it lies directly in a named function or a method. */
+function functionName({ path }: Stretch): string | undefined {
+  const owner = path.at(-2);
+  const holder = path.at(-3);
+  if (owner?.type === 'FunctionDeclaration') return owner.id?.name;
+  if (!holder || !owner?.type.includes('Function')) return undefined;
+  return holder.type === 'VariableDeclarator' && holder.id.type === 'Identifier' ? holder.id.name : textOf(holder);
+}
+
+/** In a correct design, `if (isStale) this.isOverwritten = true` never runs, and its claim says just that. */
+function raisesAlarm({ first, last, before, path }: Stretch, alarms: readonly string[]): boolean {
+  const holder = path.findLast(({ type }) => type !== 'BlockStatement');
+  if (before.length > 0 || holder?.type !== 'IfStatement') return false;
+  const names: string[] = [];
+  full(holder, (node) => {
+    if (node.type === 'MemberExpression' && first.start <= node.start && node.end <= last.end)
+      names.push(propertyName(node) ?? '');
+  });
+  return names.some((name) => alarms.includes(name));
+}
+
+/** A stretch that begins in the middle of a line is quoted. */
+function placeOf({ first, last }: Stretch, code: string): string {
+  const { line, column } = first.loc!.start;
+  const lastLine = last.loc!.end.line;
+  const lines = line === lastLine ? `line ${line}` : `lines ${line}–${lastLine}`;
+  if (code.slice(first.start - column, first.start).trim() === '') return lines;
+  const text = code.slice(first.start, first.end).replace(/\s+/g, ' ').replace(/;$/, '');
+  return `“${text.length > maxExcerpt ? `${text.slice(0, maxExcerpt).trimEnd()}…` : text}” in ${lines}`;
+}
