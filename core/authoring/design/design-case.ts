@@ -8,8 +8,9 @@ import {
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { SourceNames } from '../sandbox/source-names.ts';
 import { designActors, designSetup } from './actors.ts';
-import type { DesignCase, DesignRun, UnjudgedDesignRun, Waiter } from './design.ts';
 import { failedAssertions } from './failed-assertions.ts';
+import { crashesIn } from './crashes.ts';
+import type { DesignCase, DesignCrash, DesignRun, UnjudgedDesignRun, Waiter } from './design.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
 import { lengthOf } from './design-scenario.ts';
 import { hiddenHangs } from './hidden-hangs.ts';
@@ -44,7 +45,8 @@ export class SandboxedCase implements DesignCase {
     this.#actors = designActors(this.plan, index, turns.runTurn);
     const run = this.run([]);
     const waiting = hiddenHangs(run, this.#actors);
-    this.asWritten = waiting.length > 0 ? { ...run, ending: 'hang', waiting } : run;
+    const crashes = run.error ? [] : this.crashesIn(run);
+    this.asWritten = { ...run, crashes, ...(waiting.length > 0 && { ending: 'hang', waiting }) };
   }
 
   run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun {
@@ -105,6 +107,11 @@ export class SandboxedCase implements DesignCase {
 
   hiddenHangs(run: DesignRun, extra: readonly Disturbance[]): Waiter[] {
     return hiddenHangs({ ...run, plan: this.#planWith(extra) }, this.#actorsFor(extra));
+  }
+
+  crashesIn({ records }: DesignRun): DesignCrash[] {
+    const setup = designSetup('judge', this.#index);
+    return crashesIn(records, (history) => this.#turns.runTurn(setup, history));
   }
 
   invariants(): DesignClaim[] {

@@ -45,6 +45,8 @@ export interface DesignCase extends CaseRun {
   judge(run: UnjudgedDesignRun): DesignRun;
   /** The waiters of a disturbed run that would be reported as hanging, despite a loop or a fault elsewhere. Costs further runs. */
   hiddenHangs(run: DesignRun, disturbances: readonly Disturbance[]): Waiter[];
+  /** Runs code, so it is only for a run that will be shown. */
+  crashesIn(run: DesignRun): DesignCrash[];
   /** The claims that are true at every step of the run as written, such as `charges <= 1`, and not only at its end. */
   invariants(): DesignClaim[];
   /** What the claims read, and which code has run so far. Call it between runs. */
@@ -82,6 +84,10 @@ export interface DesignRun {
   livelock?: Livelock;
   /** Only on a counterexample, whose diagram names what a crash has prevented. */
   asWritten?: DesignRun;
+  /** Only on a run as written and on a counterexample. */
+  crashes?: DesignCrash[];
+  /** Only on a counterexample. */
+  cause?: DesignCause;
   /** Only on a run on a real ZooKeeper. `delayed` has the sends that a `fault.delay` hit. */
   real?: { delayed: number[] };
 }
@@ -95,6 +101,23 @@ export interface Livelock {
   records: number;
   /** In the author's time. */
   shownUntilMs: number;
+}
+
+export interface DesignCrash {
+  who: string;
+  seq: number;
+  /** What it had in the fields that were reset: `memory.votedFor = Ana`. */
+  erased: string[];
+  /** Present if the crash ended code of its own, and nothing runs in its place after the restart. */
+  unresumed?: { line: number; restartSeq: number } | undefined;
+}
+
+/** How a counterexample differs from the run as written. */
+export interface DesignCause {
+  /** A sentence for each race, and for each restart that has nothing to do. */
+  notes: string[];
+  /** The records at which the racing events take effect. */
+  racing: number[];
 }
 
 export interface UnjudgedDesignRun extends Pick<DesignRun, 'records' | 'endMs' | 'unusedFaults' | 'knockOnFaults'> {
@@ -123,4 +146,6 @@ export interface Waiter {
   seq: number;
   /** The call that hasn't been answered, if it waits for one. */
   call?: { id: string; to: string; label: string };
+  /** Where its chain of calls ends: at a request to ZooKeeper, or else at a promise. Absent if it ends at an unanswered call. */
+  blocked?: { who: string; line: number; request: string | undefined };
 }

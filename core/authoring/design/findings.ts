@@ -1,10 +1,11 @@
 /** What is wrong with a design's runs as written, in words. */
 
-import { preludeMs, type DesignPlan } from '../../machines/program/design-protocol.ts';
+import { preludeMs, zookeeperId, type DesignPlan } from '../../machines/program/design-protocol.ts';
 import { formatLongDuration } from '../../text/duration.ts';
 import { counted } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import type { TraceRecord } from '../../trace/record.ts';
 import { codeEffects } from './code-effects.ts';
 import type {
   CaseRun,
@@ -47,13 +48,37 @@ export function falseClaim({ claim, read }: ClaimResult): DesignFinding {
   return { kind: 'claim', line: claim.line, message: `${verdict}: “${claim.text}”${read && ` Here, ${read}.`}` };
 }
 
-export function hangsOf({ plan, records, ending, waiting, livelock }: DesignRun): DesignFinding[] {
+export function hangsOf(run: DesignRun): DesignFinding[] {
+  const { plan, records, ending, waiting, livelock } = run;
   if (ending !== 'hang' || plan.claims.some(({ kind }) => kind === 'bug')) return [];
   if (livelock) return [{ kind: 'hang', line: livelock.line, message: describeLivelock(plan, livelock) }];
-  const remedy = 'Add a timeout, or if the wait is meant to last, wrap it in timeout(Infinity, () => …).';
   const cause = hasLoss(records) ? 'with or without the faults' : 'although nothing was lost';
   const waits = [...new Set(waiting.map((waiter) => describeWait(plan, waiter, 'waits for ever')))].slice(0, 3);
-  return [{ kind: 'hang', line: waiting[0]!.line, message: `${waits.join(', and ')}, ${cause}. ${remedy}` }];
+  return [{ kind: 'hang', line: waiting[0]!.line, message: `${waits.join(', and ')}, ${cause}. ${explainHang(run)}` }];
+}
+
+function explainHang({ plan, records, waiting }: DesignRun): string {
+  const errors = uncaughtErrors(records);
+  const isInvolved = (who: string): boolean =>
+    waiting.some((waiter) => [waiter.who, waiter.call?.to, waiter.blocked?.who].includes(who));
+  const own = errors.findLast(({ who }) => isInvolved(who));
+  const error = own ?? errors.at(-1);
+  const uncaught = error && `Nothing catches ${nameOf(plan, error.who)}’s “${error.text}” at line ${error.line}`;
+  if (own) return `${uncaught}. Catch it, and then try again or end the wait.`;
+  const blocks = new Set(waiting.flatMap(({ blocked }) => (blocked ? describeBlock(plan, blocked) : [])));
+  return [
+    ...[...blocks].slice(0, 3),
+    ...(uncaught ? [`${uncaught}.`] : []),
+    'Look for a deadlock or a missed wake-up, which a timeout would only hide.',
+    'If the wait is meant to last, wrap it in timeout(Infinity, () => …).',
+  ].join(' ');
+}
+
+function describeBlock(plan: DesignPlan, { who, line, request }: NonNullable<Waiter['blocked']>): string {
+  const awaited = request
+    ? `“${request}”, which ${nameOf(plan, zookeeperId)} never answers`
+    : 'a promise that nothing resolves';
+  return `${nameOf(plan, who)} is stuck at line ${line}, waiting for ${awaited}.`;
 }
 
 function describeLivelock(plan: DesignPlan, { who, rounds }: Livelock): string {
@@ -103,7 +128,8 @@ export function warningsOf(each: CaseRun, _: number, cases: readonly CaseRun[]):
         message: `This never runs, because ${nameOf(plan, who)} is down at that time.`,
       })),
     ...waitWarnings(run),
-    ...uncaughtErrors(run),
+    ...errorWarnings(run),
+    ...idleRestarts(run),
   ];
   return [...new Map(warnings.map(({ line, message }) => [line, { line, message: inCase(each, message) }])).values()];
 }
@@ -125,15 +151,42 @@ function waitWarnings({ plan, records, ending, endMs, waiting }: DesignRun): Des
   });
 }
 
-function uncaughtErrors({ plan, records }: DesignRun): DesignDiagnostic[] {
-  return records.flatMap((record) =>
-    codeEffects(record).flatMap((effect) => {
-      if (effect.type !== 'marked' || effect.mark.is !== 'uncaught' || !effect.mark.isOwn) return [];
-      const who = nameOf(plan, participantOf(record.actor));
-      return {
-        line: effect.line,
-        message: `${who} throws “${effect.mark.text}”, which nothing catches. Only a claim can fail a run.`,
-      };
-    }),
-  );
+function errorWarnings({ plan, records }: DesignRun): DesignDiagnostic[] {
+  return uncaughtErrors(records)
+    .filter(({ isOwn }) => isOwn)
+    .map(({ who, line, text }) => ({
+      line,
+      message: `${nameOf(plan, who)} throws “${text}”, which nothing catches. Only a claim can fail a run.`,
+    }));
+}
+
+function uncaughtErrors(
+  records: readonly TraceRecord[],
+): { who: string; line: number; text: string; isOwn: boolean }[] {
+  return records.flatMap((record) => {
+    const marks = codeEffects(record).flatMap((effect) =>
+      effect.type === 'marked' ? { ...effect.mark, line: effect.line } : [],
+    );
+    return marks
+      .filter((mark) => mark.is === 'uncaught')
+      .map(({ isOwn, ...mark }) => {
+        // The message of a ZooKeeper error has only the call. The error's own mark has its name and its line.
+        const { text, line } =
+          marks
+            .filter((other) => other.is === 'zk')
+            .find(({ step, path }) => !isOwn && step === 'error' && mark.text.includes(path)) ?? mark;
+        return { who: participantOf(record.actor), line, text, isOwn };
+      });
+  });
+}
+
+export function idleRestarts({ plan, crashes = [] }: DesignRun): DesignDiagnostic[] {
+  return crashes.flatMap(({ who, unresumed }) => {
+    if (!unresumed) return [];
+    const name = nameOf(plan, who);
+    return {
+      line: unresumed.line,
+      message: `${name} restarts, but its code at line ${unresumed.line} doesn’t. If it should, start it again in an onRestart() method.`,
+    };
+  });
 }

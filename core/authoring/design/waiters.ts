@@ -12,7 +12,7 @@ interface OpenTask extends TaskState {
   seq: number;
 }
 
-interface OpenCall extends Required<Omit<Waiter, 'who'>> {
+interface OpenCall extends Required<Omit<Waiter, 'who' | 'blocked'>> {
   task: string | undefined;
   /** A timeout or a retry may have given it up. */
   isGuarded: boolean;
@@ -26,6 +26,8 @@ interface OpenWork {
   timed: Map<string, string | undefined>;
   /** By task, the path of the lock that it waits for. */
   locks: Map<string | undefined, string>;
+  /** Requests to ZooKeeper that haven't been answered, by id. */
+  requests: Map<string, { task: string | undefined; text: string }>;
 }
 
 /**
@@ -68,11 +70,23 @@ export function waitersOf(records: readonly TraceRecord[], hasSetLength: boolean
     led.some(({ path, owner }) => owner !== who && path.startsWith(`${locks.get(id) ?? ''}/`));
   return chains
     .filter((chain) => !isStandby(chain.at(-1)!))
-    .map(([first]) => {
+    .map((chain) => {
+      const [first] = chain;
+      const last = chain.at(-1)!;
       const open = awaited.get(first!.id);
       const { line, seq } = open && !open.isGuarded && first!.branches > 1 ? open : first!;
-      return { who: first!.who, line, seq, ...(open && { call: open.call }) };
+      const blocked = awaited.has(last.id) ? undefined : blockedAt(last, work);
+      return { who: first!.who, line, seq, ...(open && { call: open.call }), ...(blocked && { blocked }) };
     });
+}
+
+function blockedAt({ id, who, line }: OpenTask, { requests }: OpenWork): Waiter['blocked'] {
+  return { who, line, request: [...requests.values()].find(({ task }) => task === id)?.text };
+}
+
+/** @returns where an `at` or a callback of this participant waits after these records. A method's task has its caller's id. */
+export function ownTaskLine(records: readonly TraceRecord[], who: string): number | undefined {
+  return [...openWork(records).tasks.values()].find((task) => task.who === who && task.id.startsWith(`${who}#`))?.line;
 }
 
 /** @returns by task, its latest open call. With several branches, the earliest: a later one may just be a heartbeat. */
@@ -86,7 +100,13 @@ function awaitedCalls({ tasks, calls }: OpenWork): Map<string | undefined, OpenC
 }
 
 function openWork(records: readonly TraceRecord[]): OpenWork {
-  const work: OpenWork = { tasks: new Map(), calls: new Map(), timed: new Map(), locks: new Map() };
+  const work: OpenWork = {
+    tasks: new Map(),
+    calls: new Map(),
+    timed: new Map(),
+    locks: new Map(),
+    requests: new Map(),
+  };
   for (const record of records) {
     if (record.kind === 'step' && isCode(record.actor)) readStep(work, record);
     if (record.kind !== 'fault' || record.fault.type !== 'kill' || record.change !== 'begins') continue;
@@ -95,7 +115,7 @@ function openWork(records: readonly TraceRecord[]): OpenWork {
   return work;
 }
 
-function readStep({ tasks, calls, timed, locks }: OpenWork, step: StepRecord): void {
+function readStep({ tasks, calls, timed, locks, requests }: OpenWork, step: StepRecord): void {
   const { event, seq } = step;
   if (event.type === 'answered' || event.type === 'refused') calls.delete(event['call'] as string);
   if (event.type === 'settled' || event.type === 'worked') timed.delete((event['call'] ?? event['id']) as string);
@@ -103,9 +123,13 @@ function readStep({ tasks, calls, timed, locks }: OpenWork, step: StepRecord): v
     if (effect.type === 'call') timed.set(effect.call, effect.scope.task);
     if (effect.type === 'marked' && effect.mark.is === 'sleeps' && effect.mark.forMs !== null)
       timed.set(effect.mark.id, effect.scope.task);
-    if (effect.type === 'marked' && effect.mark.is === 'zk' && effect.mark.method === 'lock') {
-      if (effect.mark.step === 'request') locks.set(effect.scope.task, effect.mark.path);
-      else locks.delete(effect.scope.task);
+    if (effect.type === 'marked' && effect.mark.is === 'zk') {
+      const { step: stage, call, method, path, text } = effect.mark;
+      const { task } = effect.scope;
+      if (stage === 'request') requests.set(call, { task, text });
+      else requests.delete(call);
+      if (method === 'lock' && stage === 'request') locks.set(task, path);
+      else if (method === 'lock') locks.delete(task);
     }
     if (effect.type === 'post' && effect.message.type === 'invoke' && !effect.message.isEvent) {
       const { call: id, label, scope, line } = effect.message;

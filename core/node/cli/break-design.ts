@@ -54,9 +54,10 @@ async function searchSource(
 const asCode = (lines: readonly string[] = []): string[] => lines.map((line) => `  ${line}`);
 
 function counterexampleLines(found: NonNullable<SearchSlice['found']>, place: TextLocation, color: boolean): string[] {
-  const { heading, sequence, line, message, lines, assumed } = found;
+  const { heading, notes, sequence, line, message, lines, assumed } = found;
   return [
     oneLine(heading),
+    ...notes.map(oneLine),
     '',
     ...sequenceLines(sequence),
     '',
@@ -82,6 +83,7 @@ function searchAsJson(search: SearchSlice) {
     isDone: hasEnded && !isCutShort,
     line: found?.line,
     unjudged,
+    notes: found?.notes,
     says: found?.heading ?? summaryLines(search).join('\n'),
   };
 }

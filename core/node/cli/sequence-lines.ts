@@ -15,7 +15,7 @@ export function sequenceLines(sequence: Sequence): string[] {
     return [
       ...alternatives.filter(({ first }) => first === index).map(({ title }) => `Case: ${title}`),
       ...around.flatMap(({ first, text }, depth) => (first === index ? indented(depth, `Loop: ${text}`) : [])),
-      indented(around.length, rowLine(sequence, row), times[index]),
+      indented(around.length, `${rowLine(sequence, row)}${row.isRacing ? '  ← the race' : ''}`, times[index]),
       ...(row.decisive ? [indented(around.length, `↑ ${row.decisive}`)] : []),
     ];
   });

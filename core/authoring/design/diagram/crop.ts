@@ -2,6 +2,7 @@
 import { latencyMs } from '../../../machines/program/design-protocol.ts';
 import type { SequenceEntry, TimedPeriod } from '../../../pictures/stage/sequence/entry.ts';
 import type { DesignRun } from '../design.ts';
+import type { DraftRow } from './draft.ts';
 import { latencyIn } from './journey.ts';
 
 /** An exchange that begins at the end of the crop is drawn whole, if it is this short. */
@@ -28,15 +29,29 @@ export function cropAsShown(
 
 const mostRowsAfter = 3;
 
-/** Once a `claim.always` is broken, only the immediate consequences matter. */
-export function cropAfterBreak(entries: readonly SequenceEntry[], { claims }: DesignRun): SequenceEntry[] {
-  const last = entries.findLastIndex(({ row }) => row.decisive);
-  if (last < 0 || claims.some(({ claim, holds }) => !holds && claim.kind === 'end')) return [...entries];
+/**
+ * Once a `claim.always` is broken, only the immediate consequences matter, and the rest of the race.
+ * A request that is drawn keeps its refusal, or it would seem to have succeeded.
+ *
+ * @param drafts of the entries.
+ */
+export function cropAfterBreak(
+  entries: readonly SequenceEntry[],
+  drafts: readonly DraftRow[],
+  { claims }: DesignRun,
+): SequenceEntry[] {
+  if (!entries.some(({ row }) => row.decisive) || claims.some(({ claim, holds }) => !holds && claim.kind === 'end'))
+    return [...entries];
+  const last = entries.findLastIndex(({ row }) => Boolean(row.decisive) || row.isRacing);
   const untilMs = entries[last]!.row.atMs + exchangeHops * latencyMs;
   const end = entries.findIndex(
     ({ row }, index) =>
       index > last &&
       (index > last + mostRowsAfter || row.atMs > untilMs || row.look === 'request' || row.look === 'phase'),
   );
-  return entries.slice(0, end < 0 ? undefined : end);
+  if (end < 0) return [...entries];
+  const arrived = new Set(
+    drafts.slice(0, end).flatMap(({ row, call }) => (row.is === 'message' && row.course !== 'departs' && call) || []),
+  );
+  return entries.filter(({ row }, index) => index < end || (row.look === 'error' && arrived.has(drafts[index]!.call!)));
 }

@@ -34,6 +34,21 @@ describe('messages', () => {
     expect(await rowsOf(`at(10, a, () => timeout(Infinity, () => b.get())); ${fault}`)).toEqual(rows);
   });
 
+  test('hidden times hide the length of a delay', async () => {
+    const rows = await rowsOf('at(10, a, () => b.get()); fault.delay(a, b, 500); show({ times: false });');
+    expect(rows).toContain('A->B: get (late)');
+  });
+
+  test('the line of a waiting message begins at a send, even if that is folded', async () => {
+    const diagram = await diagramOf(`${cast} at(0, a, () => b.get()); at(9, () => fault.pause(b, '9s'));
+      at(10, a, () => retry({ tries: 4, timeout: 500 }, () => b.get()));`);
+    const { shapes, places } = drawSequence(diagram, 600);
+    const tops = shapes.flatMap((shape) =>
+      shape.is === 'path' && shape.look.includes('dotted') ? Number(shape.d.match(/[\d.]+/g)![1]) : [],
+    );
+    expect(Math.min(...tops)).toBe(places[diagram.rows.findIndex(({ text }) => text.includes('no answer'))]!.anchor);
+  });
+
   test('a reply after a timeout is too late', async () => {
     const rows = await rowsOf(`const c = participant('C', { async get() { await sleep('2s'); return 'OK'; } });
       at(0, a, () => timeout('1s', () => c.get()));`);
@@ -147,6 +162,39 @@ describe('verdicts', () => {
   test('a decisive step without a row gets one', async () => {
     expect(await rowsOf(`at(5, b, (me) => { me.n = 2; }); claim.always('None', () => b.n === 0);`)).toEqual([
       'B [bad]: B’s n = 2 !',
+    ]);
+  });
+
+  test('a bug that is shown on purpose names no field', async () => {
+    expect(await rowsOf(`at(5, b, (me) => { me.n = 2; }); claim.bug('Two', () => b.n === 2);`)).toEqual([
+      'B [bad]: The bug happens here !',
+    ]);
+  });
+
+  test('a request that is drawn keeps its refusal', async () => {
+    const rows = await rowsOf(
+      `const c = participant('C', { async save() { await sleep(99); throw 'full'; } });
+      at(0, a, () => { c.save().catch(() => {}); b.add(); }); claim.always('None', () => b.n === 0);`,
+      'Breaks',
+    );
+    expect(rows).toEqual(['A->C: save', 'A->B: add !', 'C-->A [error]: full']);
+  });
+
+  test.each([
+    ['false', ['A->B: fail', 'B-->A [error]: busy', 'A [bad]: Nothing catches the error']],
+    ['true', ['A->B: fail', 'B-->A [error]: busy']],
+  ])('an uncaught refusal is pointed out only in a run that fails: %s', async (holds, rows) => {
+    expect(await rowsOf(`at(0, a, () => b.fail()); claim('C', () => ${holds});`)).toEqual(rows);
+  });
+
+  test('a failed run says what each crash has erased, and leaves out what it kept', async () => {
+    const rows =
+      await rowsOf(`const c = participant('C', { disk: 0, memory: { vote: null, seen: new Set(), limit: 3 } });
+      at(0, c, (me) => { me.disk = 1; me.memory.vote = a; me.memory.seen.add(7); me.wake = () => {}; });
+      for (const time of [10, 20]) at(time, () => fault.kill(c, { restartAfter: 1 }));
+      claim('C', () => false);`);
+    expect(rows.filter((row) => row.includes('Forgets'))).toEqual([
+      'C [risk]: Forgets memory.vote = A, memory.seen = [7], wake = a function',
     ]);
   });
 

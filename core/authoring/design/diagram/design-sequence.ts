@@ -14,7 +14,7 @@ import { verdictLines } from './verdict.ts';
 
 /** @param runs all cases as written, or one counterexample with its `heading`. */
 export function designSequence(runs: readonly DesignRun[], heading?: string): Sequence {
-  const { plan, real } = runs[0]!;
+  const { plan, real, cause } = runs[0]!;
   const isCounterexample = heading !== undefined;
   const sources = runs.map(diagramSource);
   const layouts = sources.map((source) => runLayout(source, isCounterexample));
@@ -23,6 +23,7 @@ export function designSequence(runs: readonly DesignRun[], heading?: string): Se
   const captions = splitCommon(runs.map((run) => (isCounterexample ? [] : run.plan.captions)));
   const sequence: Sequence = {
     heading: real ? 'Recorded on a real ZooKeeper' : heading,
+    notes: cause?.notes,
     columns: columnsIn(runs),
     rows: [],
     loops: [],

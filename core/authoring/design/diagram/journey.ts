@@ -16,6 +16,7 @@ export interface Journey {
   handled: RunPoint | undefined;
   /** `frozen` and `dead` describe the receiver. `inFlight` means that the run ends first. */
   fate: 'prompt' | 'dropped' | 'delayed' | 'cutOff' | 'frozen' | 'dead' | 'inFlight' | 'duplicate';
+  hidesTimes?: boolean;
 }
 
 /** Times are rounded, so they are compared with this tolerance. */
@@ -47,7 +48,7 @@ export function journeyOf(source: DiagramSource, faults: FaultDraft, send: SendR
     if (real && !ending) return real.delayed.includes(send.seq) ? 'delayed' : 'inFlight';
     return !ending && dueMs >= endMs + preludeMs ? 'inFlight' : 'delayed';
   };
-  return { sent, due, handled, fate: fateOf() };
+  return { sent, due, handled, fate: fateOf(), hidesTimes: source.plan.show.times === false };
 }
 
 /** @returns what becomes of the copies that `fault.duplicate` makes of a message. */
@@ -113,7 +114,7 @@ interface ArrowWords extends Pick<ArrowFields, 'text' | 'look' | 'isReply'> {
 }
 
 export function arrowsOf(journey: Journey, { text, look, isReply, expectsAnswer, isTooLate }: ArrowWords): DraftRow[] {
-  const { sent, due, handled, fate } = journey;
+  const { sent, due, handled, fate, hidesTimes } = journey;
   const arrow = (points: DraftRow['points'], remark: string, course?: ArrowFields['course']): DraftRow => {
     const fields = { from: sent.who, to: due.who, look, isReply, text: remark ? `${text} (${remark})` : text };
     const draft = arrowAt(points, course ? { ...fields, course } : fields);
@@ -126,7 +127,7 @@ export function arrowsOf(journey: Journey, { text, look, isReply, expectsAnswer,
     return [arrow([arrival], !handled ? 'duplicate, never read' : isReply ? 'duplicate, ignored' : 'duplicate')];
   }
   if (handled) {
-    const late = `${durationText(handled.atMs - due.atMs)} late`;
+    const late = hidesTimes ? 'late' : `${durationText(handled.atMs - due.atMs)} late`;
     const arrival = { ...handled, line: sent.line, scope: sent.scope };
     const [first, second] =
       fate === 'frozen' ? [expectsAnswer ? 'no answer yet' : 'not read yet', `read ${late}`] : ['delayed', late];

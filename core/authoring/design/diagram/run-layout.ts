@@ -11,6 +11,7 @@ import { layOut, type SequenceLayout } from '../../../pictures/stage/sequence/la
 import { tieBars } from './bars.ts';
 import { readBreakers } from './breakers.ts';
 import { callsOf, readCalls } from './calls.ts';
+import { causeNotes, markRacing } from './cause.ts';
 import { cropAfterBreak, cropAsShown } from './crop.ts';
 import { type DraftRow, joinDrafts } from './draft.ts';
 import { readFaults } from './faults.ts';
@@ -49,8 +50,10 @@ export function runLayout(source: DiagramSource, isCounterexample: boolean): Seq
     readSessions(source, faults),
     { rows: unsentNotes(source, faults) },
     { rows: readZooKeeperCalls(source, faults) },
+    { rows: isCounterexample || hasFailed(source) ? causeNotes(source) : [] },
   ]);
   markDecisive(source, rows);
+  markRacing(source, rows);
   const ordered = inOrder([...rows.filter(({ isHidden }) => !isHidden), ...endingRows(source, rows)]);
   retries.numberTries(ordered);
   nameFlows(source, calls, ordered);
@@ -59,7 +62,7 @@ export function runLayout(source: DiagramSource, isCounterexample: boolean): Seq
   const all = ordered.map(entryOf);
   // The cause of a failure may lie anywhere, so `show` doesn't apply to one.
   const shown = isCounterexample
-    ? cropAfterBreak(all, source)
+    ? cropAfterBreak(all, ordered, source)
     : hasFailed(source)
       ? all
       : cropAsShown(all, periods, source);

@@ -1,4 +1,5 @@
 /** A crash breaks a design by what it prevents, which only the run as written can tell. */
+import { participantOf } from '../../../trace/participant-of.ts';
 import { type DraftRow, landmark, noteAt } from './draft.ts';
 import type { FaultDraft } from './faults.ts';
 import { type DiagramSource, diagramSource } from './source.ts';
@@ -17,17 +18,20 @@ export function unsentNotes(source: DiagramSource, { crashAfter }: FaultDraft): 
     const keptToPlan = before.every(({ kind }, index) => kind === planned[index]?.kind);
     if (!next || !keptToPlan || sent.some(({ kind }) => kind === next.kind)) return [];
     const point = { who, atMs: crash.atMs, seq: crash.seq + 0.5, line: next.line };
-    return landmark(noteAt(point, 'risk', `Never sends “${next.label}”`));
+    const receiver = sent.some(({ label }) => label === next.label)
+      ? ` to ${source.nameOf(participantOf(next.to))}`
+      : '';
+    return landmark(noteAt(point, 'risk', `Never sends “${next.label}”${receiver}`));
   });
 }
 
 function requestsOf(
   { effects }: DiagramSource,
   sender: string,
-): { seq: number; line: number; kind: string; label: string }[] {
+): { seq: number; line: number; to: string; kind: string; label: string }[] {
   return effects('post').flatMap(({ who, seq, line, to, message }) =>
     who === sender && message.type === 'invoke'
-      ? { seq, line, kind: `${to} ${message.label}`, label: message.label }
+      ? { seq, line, to, kind: `${to} ${message.label}`, label: message.label }
       : [],
   );
 }

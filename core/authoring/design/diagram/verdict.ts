@@ -52,6 +52,8 @@ function changeNote({ records, effects }: DiagramSource, { claim, read, atMs }: 
   const point = { ...pointOf(records[seq]!), line: turn?.line || claim.line };
   // A claim that reads the clock can turn without any change.
   if (fields.length === 0) return noteAt({ ...point, who: narrator }, 'plain', 'Time passes');
+  // The author means to show a bug, in their own words.
+  if (claim.kind === 'bug') return noteAt(point, 'bad', 'The bug happens here');
   // Other claims read their values at the end.
   return noteAt(point, 'bad', claim.kind === 'always' && read ? read : `Changes ${formatList(fields)}`);
 }

@@ -53,8 +53,9 @@ function describeEffect(plan: DesignPlan, effect: ParticipantEffect): string | u
     case 'zk':
       return mark.step === 'request' ? `calls “${mark.text}”` : `gets “${mark.text || 'done'}”`;
     case 'note':
-    case 'status':
       return `notes “${mark.text}”`;
+    case 'status':
+      return mark.text ? `notes “${mark.text}”` : 'clears its status';
     case 'sleeps':
       return 'starts to sleep';
     case 'timedOut':

@@ -5,6 +5,7 @@ import { RaceSearch, type RaceCounts } from '../../../analysis/search/races/race
 import type { Design, DesignRun } from '../design.ts';
 import { describeStated } from './assumptions-text.ts';
 import { CaseSubject } from './case-subject.ts';
+import { withCause } from './cause.ts';
 import { headingOf } from './heading.ts';
 import { brokenAsWritten, linesFor, type BrokenRun } from './judge-run.ts';
 import { KnownHarms } from './known-harms.ts';
@@ -44,6 +45,8 @@ export interface DesignCounterexample {
   line: number;
   /** `It breaks if …`, which names its case. */
   heading: string;
+  /** Sentences on its cause, such as the calls that race. It may have none. */
+  notes: string[];
   /** Without the claims that this run can't judge. */
   run: DesignRun;
   /** Empty if the design fails as written. */
@@ -170,11 +173,13 @@ class DesignSearchRound {
 function counterexampleOf({ cases }: Design, { caseIndex, broken }: BrokenCase): DesignCounterexample {
   const { run, disturbances, failure } = broken;
   const designCase = cases[caseIndex]!;
+  const explained = withCause(designCase, run);
   return {
     caseIndex,
     ...failure,
     heading: headingOf(designCase, run, disturbances),
-    run: { ...run, asWritten: designCase.asWritten },
+    notes: explained.cause.notes,
+    run: explained,
     disturbances,
     lines: linesFor(broken),
     assumed: disturbances.length > 0 ? describeStated([designCase]) : [],

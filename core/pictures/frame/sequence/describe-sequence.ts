@@ -12,7 +12,7 @@ import {
 } from './sequence.ts';
 
 export function describeSequence(sequence: Sequence): string {
-  const { heading, columns, rows, periods, alternatives = [] } = sequence;
+  const { heading, notes = [], columns, rows, periods, alternatives = [] } = sequence;
   const loops = sequence.loops.filter(({ isUnrolled }) => !isUnrolled);
   const times = rowTimes(sequence);
   const before = byRow([
@@ -28,6 +28,7 @@ export function describeSequence(sequence: Sequence): string {
   ]);
   return sentences([
     heading,
+    ...notes,
     ...columns.map(({ name, settings }) => settings && `${name}: ${settings}`),
     ...rows.flatMap((row, index) => [
       ...before(index),
@@ -43,7 +44,11 @@ export function describeSequence(sequence: Sequence): string {
 export function describeRow(sequence: Sequence, row: SequenceRow): string {
   const names = columnsOf(row).map((id) => nameOf(sequence, id));
   const kind = row.look === 'phase' ? 'Phase' : 'Note';
-  return sentences([`${isAcross(row) ? kind : names.join(' to ')}: ${rowText(row)}`, row.decisive]);
+  return sentences([
+    `${isAcross(row) ? kind : names.join(' to ')}: ${rowText(row)}`,
+    row.isRacing ? 'Part of the race' : undefined,
+    row.decisive,
+  ]);
 }
 
 export function describeOutcomes(outcomes: readonly SequenceOutcome[]): string {

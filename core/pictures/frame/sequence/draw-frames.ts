@@ -88,10 +88,10 @@ export function closeAlternative(sheet: SequenceSheet, { claims = [] }: Sequence
   rect(sheet.masks, 'backdrop', { ...frame, y: end, height: sheet.y + alternativeGap - end });
 }
 
-const tintTones = { neutral: 'calls', good: 'holds', bad: 'harm', decisive: 'harm' };
+const tintTones = { neutral: 'calls', good: 'holds', bad: 'harm', racing: 'waits', decisive: 'harm' };
 
 export function tintOf(row: SequenceRow): keyof typeof tintTones | undefined {
-  return isDecisive(row) ? 'decisive' : row.tint;
+  return isDecisive(row) ? 'decisive' : row.isRacing ? 'racing' : row.tint;
 }
 
 /** Neighbouring rows with the same tint share a background. Decisive ones are outlined too. */
@@ -111,4 +111,35 @@ export function drawTints(
     if (tint === 'decisive') rect(sheet.tints, 'line slender harm', box, 3);
     top = undefined;
   }
+}
+
+/** A bar in the margin, so that a row can both race and be decisive. */
+function drawRaceBar(sheet: SequenceSheet, top: number, bottom: number): void {
+  rect(sheet, 'fill waits', { x: -overhang - 5, y: top, width: 4, height: bottom - top }, 2);
+}
+
+export function drawRaceBars(sheet: SequenceSheet, { rows }: Sequence, places: readonly RowPlace[]): void {
+  for (const [index, { top, bottom }] of places.entries())
+    if (rows[index]!.isRacing) drawRaceBar(sheet, top + 1, bottom);
+}
+
+/** The notes under the heading look like the racing rows, and so are their legend. */
+export function drawCauseNotes(sheet: SequenceSheet, { notes = [], rows }: Sequence): void {
+  if (notes.length === 0) return;
+  const hasRace = rows.some(({ isRacing }) => isRacing);
+  const top = sheet.y + 4;
+  sheet.y = top + 3;
+  for (const [index, note] of notes.entries()) {
+    const block = blockOf(hasRace && index === 0 ? `The race: ${note}` : note, sheet.right - 20);
+    drawBlock(sheet, 'ink', block, [10, sheet.y + 3, 'start']);
+    sheet.y += block.height + 3;
+  }
+  sheet.y += 6;
+  rect(
+    sheet.tints,
+    'faint waits',
+    { x: -overhang, y: top, width: sheet.right + 2 * overhang, height: sheet.y - top },
+    3,
+  );
+  if (hasRace) drawRaceBar(sheet, top, sheet.y);
 }

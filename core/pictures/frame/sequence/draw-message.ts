@@ -153,7 +153,10 @@ function diamond(canvas: Canvas, [x, y]: Point): void {
   area(canvas, 'fill harm', [x - 4.5, y], [x, y - 4.5], [x + 4.5, y], [x, y + 4.5]);
 }
 
-/** Joins the two rows of each delayed message. One that left before its alternative began comes down from the top of that. */
+/**
+ * Joins the two rows of each delayed message. One that left before its alternative or excerpt began comes down from the top of that.
+ * One whose departure is folded into a loop continues the line of the message before it.
+ */
 export function drawDelays(
   canvas: Canvas,
   sheet: SequenceSheet,
@@ -161,11 +164,14 @@ export function drawDelays(
   places: readonly RowPlace[],
 ): void {
   const departures = new Map<string, number[]>();
+  const arrivals = new Map<string, number>();
+  const waits: { x: number; tone: string; from: number; to: number }[] = [];
   let top = places[0]?.top ?? 0;
   for (const [index, row] of rows.entries()) {
     const { anchor, barsFrom } = places[index]!;
     if (alternatives.findIndex(({ first }) => first === index) > 0) {
       departures.clear();
+      arrivals.clear();
       top = barsFrom;
     }
     if (row.is === 'note') continue;
@@ -174,7 +180,15 @@ export function drawDelays(
     departures.set(route, waiting);
     if (row.course === 'departs') waiting.push(anchor);
     if (row.course !== 'arrives') continue;
-    const x = stopOf(sheet, row);
-    line(canvas, `line dotted ${tones[row.look]}`, [x, waiting.shift() ?? top], [x, anchor]);
+    const from = waiting.shift() ?? arrivals.get(route) ?? top;
+    const wait = { x: stopOf(sheet, row), tone: tones[row.look], from, to: anchor };
+    // Dotted lines on top of each other would look solid.
+    for (const other of waits.filter(({ x, to }) => x === wait.x && to > from)) {
+      wait.from = Math.min(wait.from, other.from);
+      waits.splice(waits.indexOf(other), 1);
+    }
+    waits.push(wait);
+    arrivals.set(route, anchor);
   }
+  for (const { x, tone, from, to } of waits) line(canvas, `line dotted ${tone}`, [x, from], [x, to]);
 }

@@ -2,7 +2,7 @@ import { ink, type StyleRule, when } from '../figure/looks.ts';
 import type { Shape } from '../figure/shape.ts';
 import { type Canvas, line } from '../figure/sheet.ts';
 import { drawBars, layOutBars } from './bars.ts';
-import { drawTints } from './draw-frames.ts';
+import { drawCauseNotes, drawRaceBars, drawTints } from './draw-frames.ts';
 import { drawDelays } from './draw-message.ts';
 import { drawOutcomes } from './draw-outcomes.ts';
 import { drawRows } from './draw-rows.ts';
@@ -60,6 +60,7 @@ export function drawSequence(sequence: Sequence, width: number): DrawnSequence {
   };
   if (sequence.heading) {
     drawOutcomes(sheet, [{ text: sequence.heading, look: 'plain' }]);
+    drawCauseNotes(sheet, sequence);
     sheet.y += 10;
   }
   const tops = drawHeads(sheet, heads, true);
@@ -71,6 +72,7 @@ export function drawSequence(sequence: Sequence, width: number): DrawnSequence {
   drawBars(behind, bars, sheet, places);
   drawDelays(behind, sheet, sequence, places);
   drawTints(sheet, sequence, places);
+  drawRaceBars(sheet, sequence, places);
   const outcomes = outcomesOf(sequence);
   if (outcomes.length > 0) sheet.y += 8;
   drawOutcomes(sheet, outcomes);

@@ -1,5 +1,5 @@
 import { describeOutcomes } from './describe-sequence.ts';
-import { isDecisive, type Sequence } from './sequence.ts';
+import { isDecisive, type Sequence, type SequenceRow } from './sequence.ts';
 
 /** More rows than this don't read as one picture. */
 export const mostRows = 48;
@@ -14,7 +14,35 @@ export function excerptOf(sequence: Sequence, seq: number): Sequence {
 
 /** The same for a design. @param row one that must be in it; by default the decisive one, or else the first. */
 export function excerptAtRow(sequence: Sequence, row: number = sequence.rows.findIndex(isDecisive)): Sequence {
-  return cropped(sequence, row, mostOwnRows);
+  const racing = sequence.rows.flatMap(({ isRacing }, index) => (isRacing ? index : []));
+  if (racing.length === 0 || sequence.rows.length <= mostOwnRows) return cropped(sequence, row, mostOwnRows);
+  return around(sequence, [...racing, Math.max(0, row)]);
+}
+
+/** A race can be far from its harm. @returns the rows near the wanted ones, with a caption for each gap. */
+function around(sequence: Sequence, wanted: readonly number[]): Sequence {
+  const reach = Math.floor(mostOwnRows / wanted.length / 2) - 1;
+  const isKept = (index: number): boolean => wanted.some((each) => Math.abs(each - index) <= reach);
+  const rows: SequenceRow[] = [];
+  const places = sequence.rows.map((row, index) => {
+    const column = sequence.columns[0]!.id;
+    const { atMs, seqs } = row;
+    if (isKept(index)) rows.push(row);
+    else if (index === 0 || isKept(index - 1))
+      rows.push({ is: 'note', column, look: 'caption', text: 'Some rows are left out here', atMs, seqs });
+    return rows.length - 1;
+  });
+  const placeOf = (place: number): number => (places[Math.floor(place)] ?? -1) + Math.abs(place % 1);
+  return {
+    ...sequence,
+    rows,
+    periods: sequence.periods
+      .map((period) => ({ ...period, from: placeOf(period.from), to: placeOf(period.to) }))
+      .filter(({ from, to }) => Math.floor(from) < Math.floor(to)),
+    loops: sequence.loops
+      .filter(({ first, last }) => isKept(first) || isKept(last))
+      .map((loop) => ({ ...loop, first: placeOf(loop.first), last: placeOf(loop.last) })),
+  };
 }
 
 /** @returns at most `count` rows, most of them before the `wanted` one. */

@@ -1,3 +1,4 @@
+import { withDirection } from '../../../text/direction.ts';
 import { escape, indent } from '../views/mermaid.ts';
 import { rowTimes } from './row-times.ts';
 import {
@@ -33,6 +34,7 @@ const tints = {
   good: 'rect rgba(0, 158, 115, 0.12)',
   guard: 'rect rgba(0, 158, 115, 0.25)',
   bad: 'rect rgba(213, 94, 0, 0.12)',
+  racing: 'rect rgba(230, 159, 0, 0.25)',
   harm: 'rect rgba(213, 94, 0, 0.3)',
 };
 
@@ -47,7 +49,7 @@ const activeLooks: readonly SequencePeriod['look'][] = [
 ];
 
 export function mermaidSequence(sequence: Sequence): string {
-  const { heading, columns, rows, periods, loops, alternatives = [], omitted } = sequence;
+  const { heading, notes = [], columns, rows, periods, loops, alternatives = [], omitted } = sequence;
   // A note needs a participant to stand over.
   const names = columns.length > 0 ? columns.map(({ name, settings }) => [name, settings ?? []].flat()) : [['Run']];
   const idOf = (column: string): string =>
@@ -88,7 +90,8 @@ export function mermaidSequence(sequence: Sequence): string {
   );
   const participants = names.map((lines, index) => `participant p${index} as ${lines.map(escape).join('<br/>')}`);
   const footer = [...verdicts(outcomesOf(sequence)), ...across(omitted)];
-  return ['sequenceDiagram', ...indent([...participants, ...across(heading), ...nested(body), ...footer])].join('\n');
+  const header = [heading, ...notes].flatMap(across);
+  return ['sequenceDiagram', ...indent([...participants, ...header, ...nested(body), ...footer])].join('\n');
 }
 
 /** @returns the lines that end, begin and label bars: after a row, or at 2.5 before row 3. */
@@ -104,7 +107,8 @@ function barLines(periods: readonly SequencePeriod[], idOf: (column: string) => 
 }
 
 function lineOf(row: SequenceRow, time: string | undefined, idOf: (column: string) => string): string {
-  const timed = (text: string): string => wrapped(time === undefined ? text : `${time} · ${text}`, 230);
+  const timed = (text: string): string =>
+    wrapped([time, text, row.isRacing && 'the race'].filter(Boolean).join(' · '), 230);
   if (row.is === 'note') return `Note over ${idOf(row.column)}: ${timed(rowText(row))}`;
   const { from, to, text, course, isReply } = row;
   // Mermaid has no arrow that stops halfway.
@@ -115,7 +119,7 @@ function lineOf(row: SequenceRow, time: string | undefined, idOf: (column: strin
 
 function wrapped(text: string, width: number): string {
   // Mermaid rejects an empty label.
-  return blockOf(text, width).lines.map(escape).join('<br/>').trim() || '#32;';
+  return withDirection(blockOf(text, width).lines).map(escape).join('<br/>').trim() || '#32;';
 }
 
 /** Mermaid's frames must nest, so a band that would cross another frame is told only by its notes. @returns the outer ones first. */
@@ -136,7 +140,7 @@ function blocksOf({ rows, periods, loops }: Sequence): MermaidBlock[] {
   }
   for (const [index, row] of rows.entries()) {
     const own = row.look === 'guard' || row.look === 'bad' || row.look === 'harm' ? row.look : row.tint;
-    const tint = isDecisive(row) ? 'harm' : own;
+    const tint = isDecisive(row) ? 'harm' : row.isRacing ? 'racing' : own;
     if (tint) blocks.push({ first: index, last: index, opening: tints[tint] });
   }
   return blocks.sort((a, b) => b.last - a.last);

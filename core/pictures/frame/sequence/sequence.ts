@@ -2,6 +2,8 @@
 export interface Sequence {
   /** Stands above the names: what it takes to break a design. */
   heading?: string | undefined;
+  /** Sentences under the heading. They explain the rows that race. */
+  notes?: string[] | undefined;
   /** `settings` stand under the name, if there is room: `3 tries, 2 s timeout`. */
   columns: { id: string; name: string; settings?: string }[];
   rows: SequenceRow[];
@@ -56,6 +58,8 @@ interface RowBase {
   tint?: SequenceTone | undefined;
   /** Marks the row at which things go wrong, with these words under it: `The claim becomes false here`. They may be empty. */
   decisive?: string | undefined;
+  /** It is one of the few rows whose order is the cause. */
+  isRacing?: boolean | undefined;
   /** The length of a wait that begins with this row. Longer waits get more room below it. */
   waitMs?: number | undefined;
 }

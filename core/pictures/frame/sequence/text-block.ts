@@ -1,3 +1,4 @@
+import { withDirection } from '../../../text/direction.ts';
 import { graphemesOf } from '../../../text/graphemes.ts';
 import { px } from '../figure/shape.ts';
 import type { Canvas, TextAnchor } from '../figure/sheet.ts';
@@ -88,7 +89,7 @@ export function drawBlock(canvas: Canvas, tone: string, { lines, font }: TextBlo
   const [x, top, anchor = 'middle'] = spot;
   const { size, isBold } = font;
   const look = isBold ? `${tone} strong` : tone;
-  for (const [index, text] of lines.entries()) {
+  for (const [index, text] of withDirection(lines).entries()) {
     const y = px(top + index * (size + leading) + size - 0.5);
     const pin = latin.test(text) && { width: px(measure(text, font)) };
     canvas.shapes.push({ is: 'text', look, x: px(x), y, size, text, anchor, ...pin });
