@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { traceVersion } from '../../trace/record.ts';
 import { designOf } from './fixtures/design-of.ts';
 import { searchOf } from './fixtures/search-of.ts';
+import { firstAltered } from './real/replay-case.ts';
+import { simulateDesign } from './simulate-design.ts';
 
 const crash = "at('1s', () => fault.kill(db, { restartAfter: 1 }));";
 
@@ -165,6 +168,14 @@ test('an error keeps its cause in a reply', async () => {
     at(0, app, (me) => db.save().catch(({ cause }) => (me.why = cause.message)));
     claim('', () => app.why === 'full');`);
   expect(findings).toEqual([]);
+});
+
+test('a trace replays whether or not its release kept identity', async () => {
+  const [each] = (await designOf("at(0, participant('A'), (me) => { me.x = me.y = { n: 1 }; });")).cases;
+  const { records } = simulateDesign(each.plan, each.freshActors(true), [], {});
+  expect(JSON.stringify(records)).not.toBe(JSON.stringify(each.asWritten.records));
+  expect(firstAltered(each, traceVersion, records)).toBe(-1);
+  expect(firstAltered(each, traceVersion, each.asWritten.records)).toBe(-1);
 });
 
 describe('a false console.assert', () => {

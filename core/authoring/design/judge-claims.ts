@@ -92,7 +92,8 @@ function* everyReading(run: RunToJudge, index: number): Generator<TimedReading> 
   let last = read({ updates: [] }, lastMs)[0]!;
   yield last;
   for (const { seq, atMs, update } of run.history.updates) {
-    if (last.hasReadClock && atMs > lastMs) yield* between(lastMs, atMs - 0.001);
+    // Within one millisecond, `Date.now()` stays the same.
+    if (last.hasReadClock && Math.floor(lastMs) + 1 < atMs) yield* between(lastMs, atMs - 0.001);
     lastMs = atMs;
     last = { ...read({ updates: [update] }, atMs)[0]!, seq };
     yield last;

@@ -27,55 +27,88 @@ const goldenRatio = (Math.sqrt(5) - 1) / 2;
 
 /** @returns a reading for each change of the verdict since that time, and one for the present. */
 export function sweep(sinceMs: number, evaluate: () => ClaimReading): ClaimReading[] {
-  const process = running();
-  const { nowMs } = process;
-  let count = 0;
-  function sampleAt(atMs: number): Sample {
-    count++;
-    process.nowMs = atMs;
-    const reading = evaluate();
-    process.nowMs = nowMs;
-    return { atMs, reading, gaps: process.reading.gaps };
+  const timeline = new Timeline(evaluate);
+  const last = timeline.add(running().nowMs);
+  if (hasInstantBetween(sinceMs, last.atMs) && timeline.canAfford()) {
+    timeline.add(sinceMs);
+    timeline.refine();
+    for (const [before, after] of timeline.periods()) probe(timeline, before, after);
+    timeline.refine();
   }
-  const canAfford = (): boolean => count < maxSamples && turnUsage().lines < programLimits.linesPerTurn / 4;
-  const last = sampleAt(nowMs);
-  const hasRoom = hasInstantBetween(sinceMs, nowMs) && canAfford();
-  const samples = hasRoom
-    ? refined(firstSamples(sampleAt(sinceMs), last, sampleAt, canAfford), sampleAt, canAfford)
-    : [last];
-  return samples
-    .filter(
-      (sample, index) => sample === last || (index > 0 && sample.reading.holds !== samples[index - 1]!.reading.holds),
-    )
-    .map(({ atMs, reading }) => ({ ...reading, atMs }));
+  const turns = timeline.periods().filter(([before, after]) => before.reading.holds !== after.reading.holds);
+  const samples = new Set([...turns.map(([, after]) => after), last]);
+  return [...samples].map(({ atMs, reading }) => ({ ...reading, atMs }));
 }
 
 /** `Date.now()` counts whole milliseconds. */
 const hasInstantBetween = (fromMs: number, toMs: number): boolean => Math.floor(fromMs) + 1 < toMs;
 
-function firstSamples(
-  first: Sample,
-  last: Sample,
-  sampleAt: (atMs: number) => Sample,
-  canAfford: () => boolean,
-): Sample[] {
-  const spread = (step: number): number =>
-    Math.ceil(first.atMs + ((step * goldenRatio) % 1) * (last.atMs - first.atMs));
-  const isInside = (atMs: number): boolean => atMs > first.atMs && atMs < last.atMs;
-  if (!isInside(spread(1))) return [first, last];
-  const middle = sampleAt(spread(1));
-  if (isLinear(first, middle, last)) return [first, middle, last];
-  const stored = [...valuesIn(running().reading.values.values())].filter((value) => typeof value === 'number');
-  const instants = new Set([
-    ...Array.from({ length: spreadSamples }, (_, step) => spread(step + 1)),
-    ...stored
-      .map((ms) => Math.ceil(ms + preludeMs))
-      .filter(isInside)
-      .slice(0, spreadSamples),
-  ]);
-  const samples = [first, middle, last];
-  for (const atMs of instants) if (atMs !== middle.atMs && isInside(atMs) && canAfford()) samples.push(sampleAt(atMs));
-  return samples.sort((a, b) => a.atMs - b.atMs);
+/** @returns the whole millisecond strictly between two samples that is nearest to this share of the way. */
+function instantAt(share: number, before: Sample, after: Sample): number {
+  const atMs = Math.round(before.atMs + share * (after.atMs - before.atMs));
+  return Math.min(Math.max(atMs, Math.floor(before.atMs) + 1), Math.ceil(after.atMs) - 1);
+}
+
+/** One claim's samples, in the order of time. */
+class Timeline {
+  readonly #samples: Sample[] = [];
+  readonly #evaluate: () => ClaimReading;
+
+  constructor(evaluate: () => ClaimReading) {
+    this.#evaluate = evaluate;
+  }
+
+  canAfford(): boolean {
+    return this.#samples.length < maxSamples && turnUsage().lines < programLimits.linesPerTurn / 4;
+  }
+
+  add(atMs: number): Sample {
+    const process = running();
+    const { nowMs } = process;
+    process.nowMs = atMs;
+    const sample = { atMs, reading: this.#evaluate(), gaps: process.reading.gaps };
+    process.nowMs = nowMs;
+    this.#samples.splice(this.#samples.findLastIndex((other) => other.atMs < atMs) + 1, 0, sample);
+    return sample;
+  }
+
+  periods(): [before: Sample, after: Sample][] {
+    return this.#samples.slice(1).map((after, index) => [this.#samples[index]!, after]);
+  }
+
+  /** Adds samples until every change lies between two that are at most a millisecond apart. */
+  refine(): void {
+    for (let index = 1, step = 0; index < this.#samples.length && this.canAfford();) {
+      const before = this.#samples[index - 1]!;
+      const after = this.#samples[index]!;
+      const share = hasInstantBetween(before.atMs, after.atMs) ? changeBetween(before, after) : undefined;
+      if (share === undefined) index++;
+      // Interpolation is exact for a linear gap. Bisecting now and then bounds the work for any other.
+      else this.add(instantAt(Number.isNaN(share) || ++step % 4 === 0 ? 0.5 : share, before, after));
+    }
+  }
+}
+
+/** @returns the share of the way at which the first comparison turns: NaN if that is unknown, undefined if all is the same. */
+function changeBetween(before: Sample, after: Sample): number | undefined {
+  const turned = before.gaps.findIndex((gap, index) => !Object.is(Math.sign(gap), Math.sign(after.gaps[index]!)));
+  if (turned >= 0) return before.gaps[turned]! / (before.gaps[turned]! - after.gaps[turned]!);
+  return before.gaps.length === after.gaps.length && before.reading.holds === after.reading.holds ? undefined : NaN;
+}
+
+/** Unless the claim is linear in this period, samples it all over, and at the instants that the fields hold. */
+function probe(timeline: Timeline, before: Sample, after: Sample): void {
+  if (!hasInstantBetween(before.atMs, after.atMs) || !timeline.canAfford()) return;
+  const middle = timeline.add(instantAt(goldenRatio, before, after));
+  if (isLinear(before, middle, after)) return;
+  const stored = [...valuesIn(running().reading.values.values())]
+    .flatMap((value) => (typeof value === 'number' ? Math.ceil(value + preludeMs) : []))
+    .filter((atMs) => atMs > before.atMs && atMs < after.atMs);
+  const spread = Array.from({ length: spreadSamples }, (_, step) =>
+    instantAt(((step + 2) * goldenRatio) % 1, before, after),
+  );
+  for (const atMs of new Set([...stored.slice(0, spreadSamples), ...spread]))
+    if (atMs !== middle.atMs && timeline.canAfford()) timeline.add(atMs);
 }
 
 function isLinear(first: Sample, middle: Sample, last: Sample): boolean {
@@ -87,25 +120,4 @@ function isLinear(first: Sample, middle: Sample, last: Sample): boolean {
     // Allows for the rounding of the clock.
     return Math.abs(gap + slope * (middle.atMs - first.atMs) - middle.gaps[index]!) <= 2 * Math.abs(slope);
   });
-}
-
-/** Adds samples until every change lies between two that are at most a millisecond apart. */
-function refined(samples: Sample[], sampleAt: (atMs: number) => Sample, canAfford: () => boolean): Sample[] {
-  for (let index = 1, step = 0; index < samples.length && canAfford();) {
-    const before = samples[index - 1]!;
-    const after = samples[index]!;
-    const turned = before.gaps.findIndex((gap, at) => !Object.is(Math.sign(gap), Math.sign(after.gaps[at]!)));
-    const isSame =
-      turned < 0 && before.gaps.length === after.gaps.length && before.reading.holds === after.reading.holds;
-    if (isSame || !hasInstantBetween(before.atMs, after.atMs)) {
-      index++;
-      continue;
-    }
-    const share = before.gaps[turned]! / (before.gaps[turned]! - after.gaps[turned]!);
-    // Interpolation is exact for a linear gap. Bisecting now and then bounds the work for any other.
-    const guessMs = before.atMs + (after.atMs - before.atMs) * (Number.isNaN(share) || ++step % 3 === 0 ? 0.5 : share);
-    const atMs = Math.min(Math.max(Math.round(guessMs), Math.floor(before.atMs) + 1), Math.ceil(after.atMs) - 1);
-    samples.splice(index, 0, sampleAt(atMs));
-  }
-  return samples;
 }
