@@ -1,6 +1,7 @@
 import type { ParticipantEffect, RunDesignTurn } from '../../machines/program/design-protocol.ts';
 import { rememberTurns } from '../sandbox/remember-turns.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
+import { rememberReadings } from './remember-readings.ts';
 
 export interface TurnCache {
   runTurn: RunDesignTurn;
@@ -22,14 +23,23 @@ export function turnCache(sandbox: Sandbox): TurnCache {
     characters += JSON.stringify([history.event, effects]).length;
     return effects;
   };
-  let remembered = rememberTurns(measured, readsClock);
+  function emptyCache(): RunDesignTurn {
+    const turns = rememberTurns(measured, readsClock);
+    const readings: RunDesignTurn[] = [];
+    const grow = (more: number): void => void (characters += more);
+    return (setup, history) => {
+      if (history.event.type !== 'judge') return turns(setup, history);
+      return (readings[setup.caseIndex] ??= rememberReadings(measured, readsClock, grow))(setup, history);
+    };
+  }
+  let remembered = emptyCache();
   return {
     runTurn: (setup, history) => remembered(setup, history),
     beginRun() {
       sandbox.reset();
       if (characters <= maxCharacters) return;
       characters = 0;
-      remembered = rememberTurns(measured, readsClock);
+      remembered = emptyCache();
     },
   };
 }

@@ -121,6 +121,15 @@ export class Fields {
     else this.#values.set(name, stillPacked);
   }
 
+  /** @returns a function that undoes all changes that are restored from now on. */
+  checkpoint(): () => void {
+    const saved = [...this.#values.keys()].map((name): FieldChange => [name, this.#packed.get(name) ?? null]);
+    return () => {
+      for (const names of [this.#values, this.#packed, this.#shared, this.#referring]) names.clear();
+      for (const change of saved) this.restore(change);
+    };
+  }
+
   /** Resets what a crash erases: memory, the status, and any field that held a function or a promise. */
   crash(saved: readonly FieldChange[]): void {
     const isJudging = running().stage === 'judging';

@@ -5,21 +5,39 @@ import { describeError } from '../errors.ts';
 import { assertReadsNoFirstValue, assertVariablesUnchanged } from './constants.ts';
 import { formatValue, labelOf } from './labels.ts';
 import { participants } from './participant.ts';
-import { emitEffect, emptyReading, running } from './process.ts';
+import { emitEffect, emptyReading, perProcess, running, type DesignProcess } from './process.ts';
 import { sweep } from './sweep.ts';
 import { verdictOf } from './verdict.ts';
+
+/** By case, a process that has judged before. Starting one costs far more than a reading. */
+const spareJudges = new Map<number, DesignProcess>();
+
+/** For each participant whose fields have changed, how to give them their first values again. */
+const rollbacks = perProcess(() => new Map<string, () => void>());
+
+/** @returns a process that takes the place of a new one after `rollBack`. Its earlier history can't be continued. */
+export const spareJudge = (caseIndex: number): DesignProcess | undefined => spareJudges.get(caseIndex);
+
+export function rollBack(): void {
+  for (const undo of rollbacks().values()) undo();
+}
 
 export function judge({ updates, claim, sinceMs }: JudgeRequest): void {
   const process = running();
   process.stage = 'judging';
   process.counts.turnsAtOnce = 0;
+  delete process.random;
   for (const { who, changes, isCrash } of updates) {
     const { fields } = participants().get(who)!;
+    if (!rollbacks().has(who)) rollbacks().set(who, fields.checkpoint());
     if (isCrash) fields.crash(changes);
     else for (const change of changes) fields.restore(change);
   }
   const readings = sinceMs === undefined ? [evaluate(claim)] : sweep(sinceMs, () => evaluate(claim, true));
   for (const reading of readings) emitEffect({ type: 'judged', reading });
+  // A claim that fails with an error may have changed a variable.
+  if (readings.some(({ error }) => error)) spareJudges.delete(process.setup.caseIndex);
+  else spareJudges.set(process.setup.caseIndex, process);
 }
 
 /** @param isTimed whether only the clock has moved since the last reading. */
