@@ -47,7 +47,8 @@ export async function openSandbox(
   return new Sandbox(await newQuickJSWASMModuleFromVariant(variant), guest, kind);
 }
 
-const guestExports = ['load', 'deliver', 'finish', 'currentLine', 'forgetProcesses'] as const;
+/** Only a design's guest has `finishReplayed`. */
+const guestExports = ['load', 'deliver', 'finish', 'finishReplayed', 'currentLine', 'forgetProcesses'] as const;
 type GuestExport = (typeof guestExports)[number];
 
 const tooMuchMemory = (kind: ProgramKind): string =>
@@ -113,7 +114,9 @@ export class Sandbox {
     if (id === cached) return this.#turn(id, history.event);
     const events: ProgramEvent[] = [];
     for (let past: ProcessHistory | null = history; past; past = past.earlier) events.unshift(past.event);
-    return events.map((event, index) => this.#turn(id, event, index === 0 ? setup : undefined)).at(-1)!;
+    for (const [index, event] of events.slice(0, -1).entries())
+      this.#replay(id, event, index === 0 ? setup : undefined);
+    return this.#turn(id, history.event, history.earlier ? undefined : setup);
   };
 
   /** The inner block lets the code declare a variable with the name of one of the exercise's. */
@@ -129,8 +132,7 @@ export class Sandbox {
 
   #turn(id: number, event: ProgramEvent, setup?: ProcessSetup): ProgramEffect[] {
     return this.#guarded(event.type === 'write' ? 'store' : 'code', () => {
-      this.#call('deliver', this.#context.newNumber(id), this.#context.newString(JSON.stringify({ setup, event })));
-      this.#unwrap(this.#context.runtime.executePendingJobs());
+      this.#deliver(id, event, setup);
       const { effects, exceeded, hasMistake } = JSON.parse(this.#read('finish')) as TurnOutput;
       if (hasMistake) this.hasSeenMistake = true;
       if (exceeded) throw this.#refusal(exceeded.limit, exceeded.message, exceeded.line);
@@ -138,6 +140,20 @@ export class Sandbox {
       if (starved) throw this.#refusal('memoryBytes', tooMuchMemory(this.#kind), starved.line);
       return effects;
     });
+  }
+
+  /** Repeats a turn whose effects are known. */
+  #replay(id: number, event: ProgramEvent, setup?: ProcessSetup): void {
+    if (this.#kind === 'exercise') return void this.#turn(id, event, setup);
+    this.#guarded('code', () => {
+      this.#deliver(id, event, setup);
+      this.#call('finishReplayed');
+    });
+  }
+
+  #deliver(id: number, event: ProgramEvent, setup?: ProcessSetup): void {
+    this.#call('deliver', this.#context.newNumber(id), this.#context.newString(JSON.stringify({ setup, event })));
+    this.#unwrap(this.#context.runtime.executePendingJobs());
   }
 
   #refusal(limit: ExceededLimit['limit'], message: string, line?: number): ProgramError {
