@@ -35,6 +35,21 @@ describe('a claim that reads the clock', () => {
   });
 });
 
+test.each([
+  ['!a.isDone || b.n !== 1', false],
+  ['!a.isDone || b.n !== 0', true],
+  ['Date.now() < 1500 || b.n !== 1', false],
+  ['Date.now() < 1500 || b.n !== 0', true],
+  ['Date.now() < 3000 || b.n === 2', true],
+])('a participant that a claim looks at only later is up to date: %s', async (claim, holds) => {
+  const { cases } = await designOf(`const a = participant('A', { isDone: false }), b = participant('B', { n: 0 });
+    for (const time of ['1s', '3s']) at(time, b, (me) => me.n++);
+    at('2s', a, (me) => (me.isDone = true));
+    runUntil('9s');
+    claim.always('', () => ${claim});`);
+  expect(cases[0].asWritten.claims).toMatchObject([{ holds }]);
+});
+
 describe('a claim that returns no boolean', () => {
   const design = (claim: string, kind = 'claim') =>
     designOf(`const redis = store('Redis', { owner: 'app' });

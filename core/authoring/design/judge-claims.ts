@@ -80,25 +80,68 @@ function finalUpdates({ updates, latest }: FieldHistory): FieldUpdate[] {
   });
 }
 
-/** At the start, and after every change. A claim that reads the clock is also read between changes, and up to the end. */
+/**
+ * At the start, and after every change of a participant that the claim has looked at. A claim that reads the clock is also
+ * read between changes, and up to the end.
+ */
 function* everyReading(run: RunToJudge, index: number): Generator<TimedReading> {
-  const read = claimReader(run, index);
-  const between = (sinceMs: number, untilMs: number): TimedReading[] =>
-    read({ updates: [], sinceMs }, untilMs).map((reading) => ({
-      ...reading,
-      seq: bisect(run.records, ({ atMs }) => atMs > reading.atMs!) - 1,
-    }));
+  const { updates } = run.history;
+  const read = watchingReader(run, index);
+  let done = 0;
   let lastMs = preludeMs;
-  let last = read({ updates: [] }, lastMs)[0]!;
+  let last = read.at(done, lastMs);
   yield last;
-  for (const { seq, atMs, update } of run.history.updates) {
+  for (;;) {
+    let next = done;
+    while (next < updates.length && !read.watched.has(updates[next]!.update.who)) next++;
+    const change = updates[next];
+    const untilMs = change ? change.atMs - 0.001 : run.endMs;
     // Within one millisecond, `Date.now()` stays the same.
-    if (last.hasReadClock && Math.floor(lastMs) + 1 < atMs) yield* between(lastMs, atMs - 0.001);
-    lastMs = atMs;
-    last = { ...read({ updates: [update] }, atMs)[0]!, seq };
+    const between = last.hasReadClock && Math.floor(lastMs) + 1 <= untilMs ? read.between(lastMs, untilMs) : [];
+    if (!between) continue;
+    yield* between.map((each) => ({ ...each, seq: bisect(run.records, ({ atMs }) => atMs > each.atMs!) - 1 }));
+    if (!change) return;
+    done = next + 1;
+    lastMs = change.atMs;
+    last = { ...read.at(done, lastMs), seq: change.seq };
     yield last;
   }
-  if (last.hasReadClock && run.endMs > lastMs) yield* between(lastMs, run.endMs);
+}
+
+interface WatchingReader {
+  watched: ReadonlySet<string>;
+  /** @param count how many of the run's updates have happened. */
+  at(count: number, nowMs: number): TimedReading;
+  /** @returns undefined if the claim has looked at another participant, whose changes may fall in that period. */
+  between(sinceMs: number, untilMs: number): TimedReading[] | undefined;
+}
+
+/** Holds back a participant's updates until the claim looks at it. Most claims ignore most participants. */
+function watchingReader(run: RunToJudge, index: number): WatchingReader {
+  const read = claimReader(run, index);
+  const watched = new Set<string>();
+  let withheld: FieldUpdate[] = [];
+  let happened = 0;
+  function attempt(request: Pick<JudgeRequest, 'sinceMs'>, nowMs: number): TimedReading[] | undefined {
+    const updates = withheld.filter(({ who }) => watched.has(who));
+    withheld = withheld.filter(({ who }) => !watched.has(who));
+    const readings = read({ updates, ...request }, nowMs);
+    const others = readings[0]!.participants.filter((who) => !watched.has(who));
+    for (const who of others) watched.add(who);
+    const isStale = request.sinceMs === undefined ? withheld.some(({ who }) => watched.has(who)) : others.length > 0;
+    return isStale ? undefined : readings;
+  }
+  return {
+    watched,
+    between: (sinceMs, untilMs) => attempt({ sinceMs }, untilMs),
+    at(count, nowMs) {
+      for (; happened < count; happened++) withheld.push(run.history.updates[happened]!.update);
+      for (;;) {
+        const readings = attempt({}, nowMs);
+        if (readings) return readings[0]!;
+      }
+    },
+  };
 }
 
 /** Starts a process that applies updates, and then evaluates one claim. */

@@ -46,7 +46,7 @@ export function evaluate(index: number, isTimed = false): ClaimReading {
   const { kind, line } = process.plan.claims[index]!;
   const test = process.tests[index]!;
   for (const { fields } of participants().values()) fields.revert();
-  const { values, missing } = (process.reading = emptyReading());
+  const { values, missing, participants: touched } = (process.reading = emptyReading());
   const describeValues = (): string => {
     const all = isTimed ? [['Date.now()', Date.now()] as const, ...values] : [...values];
     return labelOf(all.map(([name, value]) => `${name} = ${formatValue(value ?? 'none')}`).join('; '));
@@ -57,12 +57,13 @@ export function evaluate(index: number, isTimed = false): ClaimReading {
     const verdict = verdictOf(result, test);
     assertVariablesUnchanged();
     if (values.size === 0) assertReadsNoFirstValue(test);
-    return { ...verdict, read: !result || kind === 'bug' ? describeValues() : '', missing };
+    return { ...verdict, read: !result || kind === 'bug' ? describeValues() : '', missing, participants: [...touched] };
   } catch (thrown) {
     return {
       holds: false,
       read: describeValues(),
       missing,
+      participants: [...touched],
       error: describeError(thrown instanceof Error ? thrown : new Error(labelOf(thrown))),
     };
   } finally {

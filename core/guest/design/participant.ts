@@ -87,10 +87,10 @@ export class GuestParticipant {
         get: (_, key) => this.#get(key),
         set: (_, key: string, value) => this.#set(key, value),
         deleteProperty: (_, key: string) => this.#delete(key),
-        has: (_, key) => listing(isField(key)),
-        ownKeys: () => listing(this.fields.names().filter(isField)),
+        has: (_, key) => this.#listing(isField(key)),
+        ownKeys: () => this.#listing(this.fields.names().filter(isField)),
         getOwnPropertyDescriptor: (_, key) =>
-          listing(isField(key)) ? { enumerable: true, configurable: true } : undefined,
+          this.#listing(isField(key)) ? { enumerable: true, configurable: true } : undefined,
       },
     );
   }
@@ -114,6 +114,14 @@ export class GuestParticipant {
     };
   }
 
+  /** Passes on an answer that depends on which fields exist. */
+  #listing<T>(answer: T): T {
+    const { reading } = running();
+    reading.hasListed = true;
+    reading.participants.add(this.column.id);
+    return answer;
+  }
+
   #isLocal(): boolean {
     const { stage, setup } = running();
     return stage !== 'running' || setup.name === this.column.id;
@@ -128,6 +136,7 @@ export class GuestParticipant {
     if (key === idKey) return id;
     if (key === Symbol.toPrimitive || key === 'toString' || key === 'toJSON') return () => name;
     if (typeof key === 'symbol' || key === 'then') return undefined;
+    running().reading.participants.add(id);
     if (this.methods.has(key) || this.#isCommand(key)) return this.#method(key);
     if (key === 'name' && !this.fields.has(key)) return name;
     if (this.#isLocal()) return this.#getters.has(key) ? this.#getters.get(key)!.call(this.handle) : this.#read(key);
@@ -197,6 +206,8 @@ export class GuestParticipant {
 
   #call(method: string, given: unknown[]): unknown {
     const command = this.#isCommand(method) ? parseCommand(method, given) : undefined;
+    // The top level may have taken the method from its participant.
+    running().reading.participants.add(this.column.id);
     if (running().stage !== 'judging') assertParticipant(`${this.column.name}’s "${method}"`);
     if (!this.#isLocal())
       return sendCall(this.column.id, method, given, command ? commandLabel(command) : callLabel(method, given));
@@ -204,12 +215,6 @@ export class GuestParticipant {
     if (command) this.#assertWritable(command.key);
     return this.handlerOf(method, given).run();
   }
-}
-
-/** Passes on an answer that depends on which fields exist. */
-function listing<T>(answer: T): T {
-  running().reading.hasListed = true;
-  return answer;
 }
 
 const fieldName = (key: string): string => (key === 'memory' ? volatileFields.memory : key);

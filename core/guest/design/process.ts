@@ -46,6 +46,7 @@ export interface DesignProcess extends GuestProcess {
     /** What it has read, by a name for the author. */
     values: Map<string, unknown>;
     reads: FieldRead[];
+    participants: Set<string>;
     /** Whether it has asked which fields exist. */
     hasListed: boolean;
     missing: MissingName[];
@@ -78,6 +79,7 @@ export const emptyTurn = (): DesignProcess['turn'] => ({
 export const emptyReading = (): DesignProcess['reading'] => ({
   values: new Map(),
   reads: [],
+  participants: new Set(),
   hasListed: false,
   missing: [],
   gaps: [],

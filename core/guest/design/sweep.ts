@@ -37,7 +37,10 @@ export function sweep(sinceMs: number, evaluate: () => ClaimReading): ClaimReadi
   }
   const turns = timeline.periods().filter(([before, after]) => before.reading.holds !== after.reading.holds);
   const samples = new Set([...turns.map(([, after]) => after), last]);
-  return [...samples].map(({ atMs, reading }) => ({ ...reading, atMs }));
+  const participants = [
+    ...new Set([last, ...timeline.periods().flat()].flatMap(({ reading }) => reading.participants)),
+  ];
+  return [...samples].map(({ atMs, reading }) => ({ ...reading, participants, atMs }));
 }
 
 /** `Date.now()` counts whole milliseconds. */
