@@ -74,7 +74,7 @@ test('a text’s real run says where it differs from the simulation, and has sta
   await steps(page).filter({ hasText: 'session expires' }).click();
   expect(await nowMs(page)).toBe(6660.938);
   await button(page, 'Bo: show the state machine').click();
-  await expect(page.getByText('waits to try again').first()).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Statechart of the lock' })).toContainText('“waits for the lock”: Bo.');
 });
 
 for (const address of ['index.html', 'write.html', 'incident.html', 'explore.html#/playground'])

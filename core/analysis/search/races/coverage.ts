@@ -1,15 +1,23 @@
 import { sum } from '../../../collections/sum.ts';
 import type { CostedSteps } from './fairly.ts';
 
+/** Shares of all sweeps, from 0 to 1. */
+export interface CoverageGaps {
+  untried: number;
+  /** Tried with only some of their times. */
+  unfinished: number;
+}
+
 /** How far one stage got. A sweep varies one start, or one fault at one place, on top of a base run. */
 export class StageCoverage {
   /** The runs that it is to add a change to. */
   bases = 0;
   #begunBases = 0;
   #sweeps = 0;
+  #begunSweeps = 0;
   #finishedSweeps = 0;
 
-  /** @returns the sweeps of one base, which are counted as they finish. */
+  /** @returns the sweeps of one base, which are counted as they begin and finish. */
   begin(sweeps: readonly CostedSteps[][]): CostedSteps[][] {
     this.#begunBases++;
     this.#sweeps += sweeps.flat().length;
@@ -17,13 +25,16 @@ export class StageCoverage {
   }
 
   *#counted(sweep: CostedSteps): CostedSteps {
+    this.#begunSweeps++;
     yield* sweep;
     this.#finishedSweeps++;
   }
 
-  /** @returns the share of the stages' sweeps that are unfinished. A base that wasn't begun counts like an average one. */
-  static untriedShare(stages: readonly StageCoverage[]): number {
+  /** A base that wasn't begun counts like an average one. */
+  static gapsOf(stages: readonly StageCoverage[]): CoverageGaps {
     const all = sum(stages.map((each) => (each.#sweeps * each.bases) / Math.max(1, each.#begunBases)));
-    return all === 0 ? 0 : 1 - sum(stages.map((each) => each.#finishedSweeps)) / all;
+    const begun = sum(stages.map((each) => each.#begunSweeps));
+    const finished = sum(stages.map((each) => each.#finishedSweeps));
+    return { untried: all === 0 ? 0 : 1 - begun / all, unfinished: all === 0 ? 0 : (begun - finished) / all };
   }
 }

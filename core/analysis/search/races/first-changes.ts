@@ -1,14 +1,14 @@
 import { sum } from '../../../collections/sum.ts';
 import type { RaceSubject, VariedRun } from './subject.ts';
-import { kindOf, lengthOf, unchanged, type ChangeKind, type Variation } from './variation.ts';
+import { kindOf, unchanged, type ChangeKind, type Variation } from './variation.ts';
 
 /** A kill that lasts this long only erases memory. */
 export const briefMs = 1;
 
 /** The harmless single changes of one subject that are worth adding a second to. */
 export class FirstChanges {
-  /** By a call that the calm run never makes, the shortest fault that leads to it. */
-  readonly byNewCall = new Map<string, Variation>();
+  /** By a call that the calm run never makes, the fault that leads to it soonest, which leaves the most time for an effect. */
+  readonly byNewCall = new Map<string, { variation: Variation; atMs: number }>();
   /** By kind, one for each distinct shape. */
   readonly #byShape = new Map<ChangeKind, Map<string, Variation>>();
   readonly #seen = new Set<string>();
@@ -54,9 +54,7 @@ export class FirstChanges {
   }
 
   #addNewCalls(variation: Variation, { records }: VariedRun): void {
-    for (const { site } of this.#subject.newCalls(records)) {
-      const rival = this.byNewCall.get(site);
-      if (!rival || lengthOf(variation) < lengthOf(rival)) this.byNewCall.set(site, variation);
-    }
+    for (const { site, atMs } of this.#subject.newCalls(records))
+      if (atMs < (this.byNewCall.get(site)?.atMs ?? Infinity)) this.byNewCall.set(site, { variation, atMs });
   }
 }

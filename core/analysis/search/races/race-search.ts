@@ -7,7 +7,7 @@ import { sum } from '../../../collections/sum.ts';
 import { durationBetween, shorterThan } from '../candidates.ts';
 import { defaultLimits } from '../search.ts';
 import { interleaved } from '../singles.ts';
-import { StageCoverage } from './coverage.ts';
+import { StageCoverage, type CoverageGaps } from './coverage.ts';
 import { fairly, type CostedSteps } from './fairly.ts';
 import { briefMs, FirstChanges } from './first-changes.ts';
 import { Simplifier } from './simplify.ts';
@@ -35,8 +35,8 @@ export interface RaceCounts {
   longestMs: number;
   /** The budget ran out while there was more to try. */
   isCutShort: boolean;
-  /** The shares that the budget left unfinished, from 0 to 1. Only once the search has ended. */
-  untried?: { singles: number; pairs: number };
+  /** What the budget left out. Only once the search has ended. */
+  gaps?: { singles: CoverageGaps; pairs: CoverageGaps };
 }
 
 interface Varied<Subject> {
@@ -96,13 +96,13 @@ export class RaceSearch<Subject extends RaceSubject> {
       yield* this.#simplify(this.found, Math.min(1, spent / total));
       if (!stage.yieldsIfLong || lengthOf(this.found.variation) <= defaultLimits.longestMs) return;
     }
-    this.count.untried = { singles: this.#untriedShare(false), pairs: this.#untriedShare(true) };
-    this.count.isCutShort = this.count.untried.singles + this.count.untried.pairs > 0;
+    this.count.gaps = { singles: this.#gapsOf(false), pairs: this.#gapsOf(true) };
+    this.count.isCutShort = Object.values(this.count.gaps).some(({ untried, unfinished }) => untried + unfinished > 0);
   }
 
-  #untriedShare(ofPairs: boolean): number {
+  #gapsOf(ofPairs: boolean): CoverageGaps {
     const counted = stages.filter((stage) => !stage.focus && isOfPairs(stage) === ofPairs);
-    return StageCoverage.untriedShare(counted.map((stage) => this.#coverage.get(stage)!));
+    return StageCoverage.gapsOf(counted.map((stage) => this.#coverage.get(stage)!));
   }
 
   *#simplify({ subject, variation }: Varied<Subject>, part: number): Generator<number, void> {
@@ -123,7 +123,9 @@ export class RaceSearch<Subject extends RaceSubject> {
   #tasksOf(subject: Subject, stage: SearchStage, { adds: kinds, to }: StagePart): CostedSteps[] {
     const firsts = this.#firsts.get(subject)!;
     if (stage.focus === 'errorPaths')
-      return [...firsts.byNewCall].map(([site, variation]) => this.#hitNewCall({ subject, variation }, kinds, site));
+      return [...firsts.byNewCall].map(([site, { variation }]) =>
+        this.#hitNewCall({ subject, variation }, kinds, site),
+      );
     const isBrief = stage.focus === 'brief';
     const coverage = this.#coverage.get(stage)!;
     const groups = to?.map((kind) => firsts.ofKind(kind).filter((first) => !isBrief || lengthOf(first) <= briefMs));
@@ -240,7 +242,7 @@ function momentsAfter({ subject, variation }: Varied<RaceSubject>, { kinds, site
     .moments(records)
     .filter(({ kind, fromMs }) => kinds.includes(kind) && fromMs >= (first?.fromMs ?? 0))
     .filter(({ kind, message }) => (message === undefined ? kind !== 'seed' || !first : message !== first?.message))
-    .filter((moment) => !call || hits(moment, call, subject.latencyMs))
+    .filter((moment) => !call || hits(moment, call))
     .map((moment) => ({ ...moment, restMs: Math.max(0, records.at(-1)!.atMs - moment.fromMs) }));
   return { moments, cost };
 }
@@ -253,6 +255,6 @@ function rotated<T>(list: readonly T[], position: number): T[] {
 }
 
 /** Whether a fault begins between the call's request and the step that handles its reply. */
-function hits({ targets, fromMs }: RacePoint, { between, atMs }: NewCall, latencyMs: number): boolean {
-  return targets.every((who) => between.includes(who)) && fromMs >= atMs && fromMs < atMs + 3 * latencyMs;
+function hits({ targets, fromMs }: RacePoint, { between, atMs, untilMs }: NewCall): boolean {
+  return targets.every((who) => between.includes(who)) && fromMs >= atMs && fromMs < untilMs + 1;
 }

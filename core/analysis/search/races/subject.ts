@@ -14,6 +14,8 @@ export interface NewCall {
   /** The caller and the callee. */
   between: readonly string[];
   atMs: number;
+  /** When the caller gets the reply, or would get it. */
+  untilMs: number;
 }
 
 export interface VariedRun {

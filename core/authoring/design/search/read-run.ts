@@ -3,6 +3,7 @@
 import { sum } from '../../../collections/sum.ts';
 import {
   expiryTimer,
+  latencyMs,
   preludeMs,
   zookeeperId,
   type ParticipantEffect,
@@ -50,23 +51,30 @@ export function waitsIn(records: readonly TraceRecord[]): { timersMs: number[]; 
 
 /** @returns the first call that each participant makes at each place in the code. */
 export function callsIn(records: readonly TraceRecord[]): NewCall[] {
-  const calls = new Map<string, NewCall>();
-  for (const record of records)
+  const bySite = new Map<string, NewCall>();
+  const unanswered = new Map<unknown, NewCall>();
+  for (const record of records) {
+    if (record.kind !== 'step') continue;
+    const { actor, atMs, event } = record;
+    const answered = event.type === 'invoke' ? undefined : unanswered.get(event['call']);
+    if (answered) answered.untilMs = atMs;
     for (const effect of codeEffects(record)) {
-      const call = callOf(effect);
-      if (!call) continue;
-      const site = `${record.actor} ${effect.line} ${call.method}`;
-      if (!calls.has(site))
-        calls.set(site, { site, between: [participantOf(record.actor), call.to], atMs: record.atMs });
+      const request = requestIn(effect);
+      const site = request && `${actor} ${effect.line} ${request.method}`;
+      if (site === undefined || bySite.has(site)) continue;
+      const call = { site, between: [participantOf(actor), request!.to], atMs, untilMs: atMs + 2 * latencyMs };
+      bySite.set(site, call);
+      unanswered.set(request!.call, call);
     }
-  return [...calls.values()];
+  }
+  return [...bySite.values()];
 }
 
-function callOf(effect: ParticipantEffect): { to: string; method: string } | undefined {
+function requestIn(effect: ParticipantEffect): { to: string; method: string; call: string } | undefined {
   if (effect.type === 'post' && effect.message.type === 'invoke')
-    return { to: participantOf(effect.to), method: effect.message.method };
-  const isRequest = effect.type === 'marked' && effect.mark.is === 'zk' && effect.mark.step === 'request';
-  return isRequest ? { to: zookeeperId, method: (effect.mark as { method: string }).method } : undefined;
+    return { to: participantOf(effect.to), method: effect.message.method, call: effect.message.call };
+  if (effect.type !== 'marked' || effect.mark.is !== 'zk' || effect.mark.step !== 'request') return undefined;
+  return { to: zookeeperId, method: effect.mark.method, call: effect.mark.call };
 }
 
 /** Further rounds of a loop don't make a new shape. */

@@ -1,6 +1,7 @@
 /** What a search that found nothing says, so that nobody takes it for a proof. */
 
 import { sum } from '../../../collections/sum.ts';
+import type { CoverageGaps } from '../../../analysis/search/races/coverage.ts';
 import type { RaceCounts } from '../../../analysis/search/races/race-search.ts';
 import { counted, formatCount } from '../../../text/count.ts';
 import { formatLongDuration } from '../../../text/duration.ts';
@@ -73,7 +74,7 @@ export function summaryOf(search: QuietSearch): SummaryParagraph[] {
     ...describeReach(subjects, search.runs).map((text) => ({ topic: 'reached' as const, text })),
     { topic: 'assumed', text: [...stated, describeImplied(subjects)].join(' ') },
     ...(outside ? [{ topic: 'outside' as const, text: outside.heading, lines: outside.lines }] : []),
-    { topic: 'tried', text: describeTried(count) + describeUntried(count) },
+    { topic: 'tried', text: describeTried(count) + describeGaps(count) },
   ];
 }
 
@@ -122,12 +123,16 @@ function describeTried({ tried, longestMs }: RaceCounts): string {
   return `Tried ${formatList(counts)}.${longest}`;
 }
 
-function describeUntried({ untried }: RaceCounts): string {
-  const shares = [
-    untried?.singles && `${formatShare(untried.singles)} of the single disturbances`,
-    untried?.pairs && `${formatShare(untried.pairs)} of the pairs`,
-  ].filter((text) => typeof text === 'string');
-  return shares.length === 0 ? '' : ` The budget ran out with ${formatList(shares)} untried, or tried only in part.`;
+function describeGaps({ gaps, isCutShort }: RaceCounts): string {
+  if (!gaps || !isCutShort) return '';
+  const describe = ({ untried, unfinished }: CoverageGaps, subject: string): string => {
+    const shares = [
+      ...(untried > 0 ? [`${formatShare(untried)} weren’t tried`] : []),
+      ...(unfinished > 0 ? [`${formatShare(unfinished)} were tried at only some times`] : []),
+    ];
+    return shares.length === 0 ? '' : ` Of the ${subject}, ${shares.join(', and ')}.`;
+  };
+  return ` The budget ran out.${describe(gaps.singles, 'single disturbances')}${describe(gaps.pairs, 'pairs')}`;
 }
 
 function formatShare(share: number): string {
