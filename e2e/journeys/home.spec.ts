@@ -106,6 +106,18 @@ test('“Continue” returns to the beat that the reader left, and goes on after
   await expect(page.getByText(`1 of ${pathSteps.length} finished`)).toBeVisible();
 });
 
+test('a symptom finds a design, and a query that nothing fits is offered the write page', async ({ page }) => {
+  await page.goto('');
+  const offer = page.getByRole('link', { name: 'Write it as a design' });
+  await field(page).fill('thumbnails vanish when two uploads overlap');
+  await expect(offer).toHaveAttribute('href', './write-design.html');
+  expect(await violations(page)).toEqual([]);
+  await field(page).fill('stale cache never purged');
+  await expect(offer).toBeHidden();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('textbox', { name: 'Your design' })).toHaveValue(/^\/\/ A cache that is cleared/);
+});
+
 test('a few words find lessons, by keyboard', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('');

@@ -1,7 +1,7 @@
 /** Something that search can find. */
 export interface SearchEntry {
-  /** A `guide` is a page of the manual, a `term` is in the glossary, and a `set` in the playground. */
-  kind: 'lesson' | 'primer' | 'guide' | 'page' | 'term' | 'set';
+  /** A `guide` is a page of the manual, a `design` is in the gallery, a `term` in the glossary, and a `set` in the playground. */
+  kind: 'lesson' | 'primer' | 'guide' | 'design' | 'page' | 'term' | 'set';
   title: string;
   /** Shown under a story's title. */
   question?: string;

@@ -5,6 +5,7 @@ import { sets } from '../../lessons/extras/playground/sets.ts';
 import { lessons } from '../../lessons/index.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import { glossary, type GlossaryTerm, type TermId } from '../../lessons/kit/story/glossary.ts';
+import { designEntries } from './design-entries.ts';
 import { guideEntries } from './manual/manual-search.ts';
 import { pages } from './pages.ts';
 import { outlineStep } from './reading/outline.ts';
@@ -34,7 +35,16 @@ function entriesOf(root: string): SearchEntry[] {
     const href = `./explore.html#/${id}`;
     return { kind: 'set', title, place: 'Playground', href, keywords, subjects: synonymsFor(id), text };
   });
-  return [...stories, ...others, traceEntry, ...rulesEntries(), ...guideEntries(root), ...terms, ...playground];
+  return [
+    ...stories,
+    ...designEntries(root),
+    ...others,
+    traceEntry,
+    ...rulesEntries(),
+    ...guideEntries(root),
+    ...terms,
+    ...playground,
+  ];
 }
 
 const traceEntry: SearchEntry = {

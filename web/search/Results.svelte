@@ -57,6 +57,12 @@
     {/each}
   </ol>
 {/if}
+{#if !fits && text.length > 1 && kind === 'words'}
+  <p class="offer">
+    Is it a race in your own system? <a class="link" href="./write-design.html">Write it as a design</a>, and Zootrope
+    searches for what breaks it.
+  </p>
+{/if}
 
 <style>
   p {
@@ -68,7 +74,15 @@
   .meaning {
     font-weight: 560;
   }
-  a {
+  .offer {
+    padding-top: 12px;
+    color: var(--soft);
+    font-size: 16px;
+  }
+  .offer a {
+    color: var(--ink);
+  }
+  .row {
     gap: 16px;
     min-height: 44px;
     padding: 4px 0;
@@ -104,7 +118,7 @@
     border-radius: 8px;
   }
   @media (max-width: 700px) {
-    a {
+    .row {
       gap: 12px;
     }
     b,

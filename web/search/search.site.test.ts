@@ -90,6 +90,20 @@ test.each([
     expect(found(query).slice(0, 3)).not.toContain(other);
 });
 
+test.each([
+  ['race condition', 'write-design.html#example=last-seat'],
+  ['hotel room booked by two guests', 'write-design.html#example=last-seat'],
+  ['stale cache never purged', 'write-design.html#example=stale-cache'],
+  ['charged twice', 'write-design.html#example=idempotency'],
+  ['same invoice number issued after crash', 'write-design.html#example=ticket-numbers'],
+  ['deadlock', 'write-design.html#example=deadlock'],
+  ['refresh token multiple tabs logged out', 'write-design'],
+  ['draw one message overtaking another', 'write-design'],
+  ['is my fix good', 'manual-your-design'],
+])('“%s” leads to %s, among the first two', (query, page) => {
+  expect(found(query).slice(0, 2)).toContain(page);
+});
+
 test('every lesson and primer is the first result for its name', () => {
   for (const { story } of pathSteps) expect.soft(found(story.title)[0], story.title).toBe(story.id);
 });

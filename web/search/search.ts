@@ -8,6 +8,7 @@ const weights: Readonly<Record<SearchEntry['kind'], number>> = {
   lesson: 1,
   primer: 1,
   guide: 0.8,
+  design: 0.8,
   page: 0.6,
   term: 0.3,
   set: 0.3,
