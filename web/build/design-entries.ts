@@ -18,7 +18,7 @@ const symptoms: Readonly<Record<string, Symptom>> = {
   idempotency: {
     title: 'Charged twice, despite an idempotency key',
     question: 'Two requests both find no saved result.',
-    keywords: `double charge, duplicate payment, double click, pay button pressed twice, double submit, concurrent requests with the same key, dedupe race, SETNX`,
+    keywords: `double charge, duplicate payment, pay button pressed twice, double submit, concurrent requests with the same key, dedupe race, SETNX`,
   },
   lease: {
     title: 'Two workers trust the same lease',
