@@ -223,6 +223,14 @@ describe('verdicts', () => {
     expect(diagram.claims).toEqual([{ text: 'A waits for ever.', look: 'harm' }]);
   });
 
+  test('a livelock says who loops', async () => {
+    const { asWritten } = (await designOf(`${cast} at(0, a, () => b.get());`)).cases[0]!;
+    const livelock = { who: ['a'], line: 3, rounds: 900, records: 9000, shownUntilMs: 2 };
+    const diagram = designSequence([{ ...asWritten, ending: 'hang', livelock }], 'Breaks');
+    expect(transcriptOf(diagram).at(-1)).toBe('A [bad]: Loops for ever !');
+    expect(diagram.claims).toEqual([{ text: 'A loops for ever.', look: 'harm' }]);
+  });
+
   test('a mistake that only a changed run makes is its last row', async () => {
     const { cases } = await designOf(
       `${cast} at(0, a, (me) => { me.job = {}; });\nat(9, a, (me) => note(me.job.id ?? 'new'));`,

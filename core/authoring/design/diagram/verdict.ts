@@ -62,7 +62,7 @@ function changeNote({ records, effects }: DiagramSource, { claim, read, atMs }: 
 const leastGapMs = 1000;
 
 export function endingRows(source: DiagramSource, rows: readonly DraftRow[]): DraftRow[] {
-  const { records, endMs, error, waiting, ending, claims, nameOf } = source;
+  const { records, endMs, error, waiting, ending, claims, livelock, nameOf } = source;
   const lastMs = rows.reduce((latest, { row, isHidden }) => (isHidden ? latest : Math.max(latest, row.atMs)), 0);
   const at = (who: string, line: number, atMs = lastMs): RunPoint => ({
     who,
@@ -74,6 +74,10 @@ export function endingRows(source: DiagramSource, rows: readonly DraftRow[]): Dr
     const text = ending === 'mistake' ? `Throws at line ${error.line}` : 'Never ends';
     return [landmark(noteAt(at(error.who ?? narrator, error.line, endMs), 'bad', text, { decisive: '' }))];
   }
+  if (livelock)
+    return livelock.who.map((who) =>
+      landmark(noteAt(at(who, livelock.line), 'bad', 'Loops for ever', { decisive: '' })),
+    );
   const waits = new Map(
     (isStuck(source) ? waiting : []).map(({ who, line, call }) => {
       const text = call ? `Waits for ever: ${nameOf(call.to)} never answers “${call.label}”` : 'Waits for ever';
@@ -101,7 +105,7 @@ export function endingRows(source: DiagramSource, rows: readonly DraftRow[]): Dr
 
 /** A run that has failed lists only what is wrong with it. */
 export function verdictLines(source: DiagramSource, isCounterexample: boolean): SequenceOutcome[] {
-  const { claims, error, ending, waiting, nameOf } = source;
+  const { claims, error, ending, waiting, livelock, nameOf } = source;
   const outcomes = (isCounterexample || hasFailed(source) ? claims.filter(isBroken) : claims).map(
     (result): SequenceOutcome => {
       const { claim, holds, read } = result;
@@ -114,6 +118,7 @@ export function verdictLines(source: DiagramSource, isCounterexample: boolean): 
   for (const { text } of unjudged) outcomes.push({ text: `Not tested: “${text}”`, look: 'plain' });
   if (error) return [...outcomes, { text: `Line ${error.line}: ${error.message}`, look: 'harm' }];
   if (ending !== 'hang' || outcomes.some(({ look }) => look === 'harm')) return outcomes;
-  const names = [...new Set(waiting.map(({ who }) => nameOf(who)))];
-  return [...outcomes, { text: `${formatList(names)} ${names.length > 1 ? 'wait' : 'waits'} for ever.`, look: 'harm' }];
+  const names = [...new Set((livelock?.who ?? waiting.map(({ who }) => who)).map(nameOf))];
+  const verb = (livelock ? 'loop' : 'wait') + (names.length > 1 ? '' : 's');
+  return [...outcomes, { text: `${formatList(names)} ${verb} for ever.`, look: 'harm' }];
 }
