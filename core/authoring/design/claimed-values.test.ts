@@ -139,6 +139,21 @@ describe('a claim and a restarted participant see what the code saw', () => {
   });
 });
 
+test('a field may hold an object of the top level', async () => {
+  const design = (claim: string) =>
+    designOf(`const states = { open: { label: 'x' }, shut: { label: 'x' } };
+    const db = participant('DB', { first: states.shut });
+    at(0, db, (me) => { me.state = states.open; me.past = [states.shut]; });
+    ${crash}
+    at('2s', db, (me) => console.assert(me.state === states.open));
+    claim('', () => ${claim});`);
+  const { findings } = await design(
+    'db.state === states.open && db.state !== states.shut && db.past.includes(states.shut)',
+  );
+  expect(findings).toEqual([]);
+  await expect(design('db.first !== states.shut')).rejects.toThrow('DB has only a copy of this object');
+});
+
 test('two participants that start with one object get a copy each', async () => {
   const { findings } = await designOf(`const row = { n: 0 };
     const a = participant('A', { row }), b = participant('B', { row });

@@ -1,7 +1,7 @@
 /** Watches the comparisons that a claim makes. */
 
 import { participants } from './participant.ts';
-import { idOf, packGraph } from './pack.ts';
+import { idOf, isConstant, packGraph } from './pack.ts';
 import { running } from './process.ts';
 import { valuesIn } from './values-in.ts';
 
@@ -27,10 +27,15 @@ const isData = (value: unknown): value is object => typeof value === 'object' &&
 
 /** Every message is a copy, so `===` is false even for what the author thinks of as one object. */
 function assertNoCopies(left: object, right: object): void {
-  if (packGraph(left) !== packGraph(right)) return;
+  if ((isConstant(left) && isConstant(right)) || packGraph(left) !== packGraph(right)) return;
   const [one, other] = [left, right].map((object) =>
     [...participants().values()].find(({ fields }) => valuesIn(fields.held()).has(object)),
   );
+  const holder = isConstant(left) ? other : isConstant(right) ? one : undefined;
+  if (holder)
+    throw new TypeError(
+      `${holder.column.name} has only a copy of this object, as a first value or from a message. Compare an id`,
+    );
   if (one && other && one !== other)
     throw new TypeError(
       `${one.column.name} and ${other.column.name} each have their own copy of this object, so they are never the same. Compare an id`,

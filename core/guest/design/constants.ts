@@ -1,6 +1,6 @@
 /** Each process has its own copy of the top level's variables. If one changed, neither claims nor others would see it. */
 
-import { idOf, packGraph, prototypes } from './pack.ts';
+import { idOf, packConstant, packGraph, prototypes } from './pack.ts';
 import { perProcess, running } from './process.ts';
 
 interface Variable {
@@ -15,9 +15,9 @@ interface Variable {
 const watched = perProcess(() => ({ variables: [] as Variable[], firstValues: new Set<unknown>() }));
 
 /** A function's content is its properties, such as the static fields of a class. */
-function contentOf(value: unknown): string | undefined {
-  if (typeof value === 'function') return Object.keys(value).length > 0 ? packGraph(Object.entries(value)) : undefined;
-  return typeof value === 'object' && !idOf(value) ? packGraph(value) : undefined;
+function contentOf(value: unknown, pack = packGraph): string | undefined {
+  if (typeof value === 'function') return Object.keys(value).length > 0 ? pack(Object.entries(value)) : undefined;
+  return typeof value === 'object' && !idOf(value) ? pack(value) : undefined;
 }
 
 export function noteVariable(line: number, name: string, isConstant: boolean, read: () => unknown): void {
@@ -49,7 +49,7 @@ export function sealVariables(): void {
   for (const variable of watched().variables) {
     running().line = variable.line;
     const value = variable.read();
-    Object.assign(variable, { value, json: contentOf(value) });
+    Object.assign(variable, { value, json: contentOf(value, packConstant) });
     if (typeof value === 'function' && value.prototype) prototypes().set(value.name, value.prototype as object);
   }
   watched().variables = watched().variables.filter(({ isConstant, json }) => !isConstant || json !== undefined);

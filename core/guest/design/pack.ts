@@ -22,6 +22,11 @@ export const packedPromises = perProcess(() => new Set<unknown>());
 /** The functions in the first values of fields. Every process has the same ones, so an index identifies them. */
 const declaredFunctions = perProcess((): unknown[] => []);
 
+/** The objects of the top level's variables, which never change. Every process has the same ones, in the same order. */
+const constants = perProcess(() => ({ objects: [] as object[], indexes: new Map<object, number>() }));
+
+export const isConstant = (value: object): boolean => constants().indexes.has(value);
+
 /** Stands for any other function. */
 function lostFunction(): never {
   throw new TypeError('A claim can’t call this function. Read the fields themselves, or make it a method');
@@ -40,6 +45,7 @@ const leaves = {
   bigint: BigInt,
   function: () => lostFunction,
   declared: (index: number) => declaredFunctions()[index],
+  constant: (index: number) => constants().objects[index],
   promise: () => new Promise(() => {}),
   participant: (id: string) => running().handles.get(id),
 };
@@ -89,6 +95,8 @@ interface Graph {
   numbers: Map<object, number>;
   /** Those of the fields that were packed before this one. */
   earlier: Map<object, [field: string, number: number]> | undefined;
+  /** Those that are written as their index. */
+  constants?: ReadonlyMap<object, number> | undefined;
 }
 
 const maxDepth = { tree: 24, graph: 60 };
@@ -122,6 +130,7 @@ function encodeFunction(value: unknown): Tagged {
 function encodeObject(value: object, depth: number, graph: Graph | undefined): unknown {
   const place = graph && (graph.numbers.get(value) ?? graph.earlier?.get(value));
   if (place !== undefined) return { $$: 'same', of: place };
+  if (graph?.constants?.has(value)) return { $$: 'constant', of: graph.constants.get(value) };
   if (depth > (graph ? maxDepth.graph : maxDepth.tree))
     throw new TypeError(
       `${graph ? 'A value is' : 'A value contains itself, or is'} nested too deeply. Refer to other objects by an id`,
@@ -207,6 +216,20 @@ function graphJson(value: unknown, graph: Graph): string {
 export const packGraph = (value: unknown): string =>
   counted(graphJson(value, { numbers: new Map(), earlier: undefined }));
 
+/** Packs the value of a top-level variable. From now on, a field that holds one of its objects refers to that very object. */
+export function packConstant(value: unknown): string {
+  const graph: Graph = { numbers: new Map(), earlier: undefined };
+  const json = counted(graphJson(value, graph));
+  const { objects, indexes } = constants();
+  for (const object of graph.numbers.keys()) if (!indexes.has(object)) indexes.set(object, objects.push(object) - 1);
+  return json;
+}
+
+function fieldGraph(earlier: Graph['earlier']): Graph {
+  const { indexes } = constants();
+  return { numbers: new Map(), earlier, constants: indexes.size > 0 ? indexes : undefined };
+}
+
 /**
  * Packs fields that may share objects. The first field that has an object holds it, and the others refer to that one.
  * Those that a crash erases come last, so that no other refers to them.
@@ -220,7 +243,7 @@ export function packFields(fields: readonly [string, unknown][], lastName: strin
     if (typeof field[1] !== 'object' || running().setup.isLegacyReplay) packed.set(field[0], pack(field[1]));
     else objects.push(field);
   }
-  if (objects.length === 1) packed.set(objects[0]![0], packGraph(objects[0]![1]));
+  if (objects.length === 1) packed.set(objects[0]![0], counted(graphJson(objects[0]![1], fieldGraph(undefined))));
   if (objects.length <= 1) return packed;
   const earlier: Graph['earlier'] = new Map();
   const erased: [string, unknown][] = [];
@@ -229,13 +252,13 @@ export function packFields(fields: readonly [string, unknown][], lastName: strin
     if (packed.size < fields.length) numbers.forEach((number, object) => earlier.set(object, [name, number]));
   };
   for (const [name, value] of objects) {
-    const graph = { numbers: new Map<object, number>(), earlier };
+    const graph = fieldGraph(earlier);
     const json = name === lastName ? undefined : graphJson(value, graph);
     if (json === undefined || hasCode(json)) erased.push([name, value]);
     else add(name, json, graph);
   }
   for (const [name, value] of erased) {
-    const graph = { numbers: new Map<object, number>(), earlier };
+    const graph = fieldGraph(earlier);
     const json = graphJson(value, graph);
     // Its code may be in an object that another field holds.
     add(name, name === lastName || hasCode(json) ? json : `{"$$":"volatile","of":${json}}`, graph);
