@@ -1,19 +1,16 @@
-import type { Program } from 'acorn';
 import { preludeMs, type DesignInspection, type ParticipantEffect } from '../../machines/program/design-protocol.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
+import type { CodeCoverage } from '../sandbox/unrun-code.ts';
 import { designSetup } from './actors.ts';
 
-export interface InspectedCase extends DesignInspection {
-  code: string;
-  program: Program;
-}
+export type InspectedCase = DesignInspection & CodeCoverage;
 
 /** It bypasses the cache of turns, since the answer changes with every run. @returns undefined if that exceeds a limit. */
 export function inspectCase(
   sandbox: Sandbox,
   code: string,
-  program: Program,
+  program: CodeCoverage['program'],
   index: number,
 ): InspectedCase | undefined {
   const history = { event: { type: 'inspect', nowMs: preludeMs }, earlier: null };

@@ -7,8 +7,8 @@ import type { TraceRecord } from '../../../trace/record.ts';
 import type { DesignCase } from '../design.ts';
 import { nameOf } from '../findings.ts';
 import type { InspectedCase } from '../inspect-case.ts';
-import { comparedTexts, type ComparedText } from './compared-texts.ts';
-import { describeUnrun } from './unrun-code.ts';
+import { comparedTexts, type ComparedText } from '../../sandbox/compared-texts.ts';
+import { describeUnrun } from '../../sandbox/unrun-code.ts';
 import { turnOf } from './read-run.ts';
 
 const maxClaims = 3;

@@ -1,7 +1,7 @@
 import type { AnyNode, Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
-import { didYouMean } from '../../../text/did-you-mean.ts';
-import { isClaim, propertyName, textOf } from '../../sandbox/source-names.ts';
+import { didYouMean } from '../../text/did-you-mean.ts';
+import { isClaim, propertyName, textOf } from './source-names.ts';
 
 export interface ComparedText {
   text: string;

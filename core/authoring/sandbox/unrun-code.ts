@@ -2,12 +2,18 @@
 
 import type { AnyNode, IfStatement, Program } from 'acorn';
 import { full, fullAncestor } from 'acorn-walk';
-import { formatFirst, formatList } from '../../../text/sentence.ts';
-import { isClaim, propertyName, textOf } from '../../sandbox/source-names.ts';
-import type { InspectedCase } from '../inspect-case.ts';
+import { formatFirst, formatList } from '../../text/sentence.ts';
+import { isClaim, propertyName, textOf } from './source-names.ts';
 
 const maxPlaces = 6;
 const maxExcerpt = 30;
+
+export interface CodeCoverage {
+  code: string;
+  program: Program;
+  /** The offsets of the statements that have run. */
+  ran: number[];
+}
 
 /** The rest of a block, from its first statement that never ran. */
 interface Stretch {
@@ -20,7 +26,7 @@ interface Stretch {
 }
 
 /** @param alarms the fields that a claim requires to stay unset. @returns a sentence, unless all has run. */
-export function describeUnrun({ code, program, ran }: InspectedCase, alarms: readonly string[]): string[] {
+export function describeUnrun({ code, program, ran }: CodeCoverage, alarms: readonly string[]): string[] {
   const stretches = unrunStretches(program, new Set(ran));
   const flags = flagsOf(program);
   const off = stretches.filter((stretch) => isSwitchedOff(stretch, flags));
@@ -53,7 +59,7 @@ function unrunStretches(program: Program, ran: ReadonlySet<number>): Stretch[] {
 
 const contains = ({ first, last }: Stretch, { start }: AnyNode): boolean => first.start <= start && start < last.end;
 
-/** The lists of statements directly in a node. Those have markers, as in core/authoring/sandbox/instrument.ts. */
+/** The lists of statements directly in a node. Those have markers, as in instrument.ts. */
 function blocksOf(node: AnyNode): AnyNode[][] {
   const isMarked = ({ type }: AnyNode): boolean => type !== 'FunctionDeclaration' && type !== 'EmptyStatement';
   if (node.type === 'BlockStatement' || node.type === 'Program') return [node.body.filter(isMarked)];
