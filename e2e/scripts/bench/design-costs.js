@@ -1,22 +1,14 @@
 // node --expose-gc design-costs.js CHECKOUT: prints what designs cost in a built checkout, as JSON.
-import { existsSync, readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { readFileSync } from 'node:fs';
+import { built, cpuMsSince, loadDesign, openDesignSandbox, searchDesign } from './design-build.js';
 
-const core = `${process.argv[2]}/dist/core`;
-/** In 0.6.0, the folders of `authoring` and `pictures` are directly in core. */
-const placeOf = (path) => (existsSync(`${core}/authoring`) ? path : path.replace(/^(authoring|pictures)\//, ''));
-const built = (path) => import(pathToFileURL(`${core}/${placeOf(path)}.js`).href);
-const { openDesignSandbox } = await built('node/sandbox');
-const { loadDesign } = await built('authoring/design/load-design');
-const { searchDesign } = await built('authoring/design/search/search-design');
 const { designSequence } = await built('authoring/design/diagram/design-sequence');
 const { drawSequence } = await built('pictures/frame/sequence/draw-sequence');
 
 function cpuMsOf(work) {
   const before = process.cpuUsage();
   work();
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1000;
+  return cpuMsSince(before);
 }
 
 async function fixedDesign(name) {

@@ -17,7 +17,8 @@
  *   drag     pictures a second while a fault is dragged, and how long a heavy lesson works without saying so
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *   embeds   what each kind of <zootrope-figure> downloads, gzipped
- *   designs  a design's search, in runs a second and memory, and the CPU time to run and draw ten times the messages (12 times)
+ *   designs  a design's search, in runs a second and memory, and the CPU time to run and draw ten times the messages (12 times);
+ *            once, the CPU time to break 28 classic bugs (no more than 0.6.0) and to search their fixes (0.7 of 0.6.0)
  *   fixtures an empty Playwright test that shares a backend through zooServer, beside one that starts its own (no slower)
  *   overlaps only when named, since it takes 15 minutes: whether two clients hold one lock when links between three real
  *            servers fail, beside kazoo and Curator, and whether holders doubt when nothing fails
