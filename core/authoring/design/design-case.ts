@@ -93,16 +93,10 @@ export class SandboxedCase implements DesignCase {
     const ending =
       failure?.ending ??
       (isCutShort ? 'cutShort' : waiting.length === 0 ? 'finished' : hasLoss(records) ? 'stranded' : 'hang');
-    const unjudged = {
-      plan,
-      ...run,
-      ending,
-      waiting,
-      durableFields: durableFields(history),
-    };
+    const unjudged = Object.assign({ plan }, run, { ending, waiting, durableFields: durableFields(history) });
     // A design that fails as written is refused, and judging it would only delay that.
     if (failure && !this.#written) return { ...unjudged, ...failure, claims: [] };
-    return { ...unjudged, ...this.#judgeClaims(unjudged, history), ...failure };
+    return Object.assign(unjudged, this.#judgeClaims(unjudged, history), failure);
   }
 
   hiddenHangs(run: DesignRun, extra: readonly Disturbance[]): Waiter[] {

@@ -40,9 +40,10 @@ export function scenarioOf(
   const rank = ({ to }: { to: string }): number => Number(to !== codeAddress(narrator));
   return {
     actors,
-    ...(sessionMs !== undefined && {
-      ensemble: { tickTimeMs: Math.min(usualTickMs, Math.floor(sessionMs / 2)), timeoutsMs: [sessionMs, sessionMs] },
-    }),
+    ensemble:
+      sessionMs === undefined
+        ? { servers: 0 }
+        : { tickTimeMs: Math.min(usualTickMs, Math.floor(sessionMs / 2)), timeoutsMs: [sessionMs, sessionMs] },
     script: [
       ...Object.keys(actors).map((to) => startCue(0, to)),
       { atMs: preludeMs, to: codeAddress(narrator), event: { type: 'open' } },

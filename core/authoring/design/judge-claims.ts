@@ -103,7 +103,8 @@ function* everyReading(run: RunToJudge, index: number): Generator<TimedReading> 
     if (!change) return;
     done = next + 1;
     lastMs = change.atMs;
-    last = { ...read.at(done, lastMs), seq: change.seq };
+    last = read.at(done, lastMs);
+    last.seq = change.seq;
     yield last;
   }
 }
@@ -152,26 +153,27 @@ function claimReader(
   let history: ProcessHistory | null = null;
   let lines = 0;
   return (request, nowMs) => {
-    history = { event: { type: 'judge', ...request, claim, nowMs }, earlier: history };
+    const { updates, sinceMs } = request;
+    history = { event: { type: 'judge', updates, sinceMs, claim, nowMs }, earlier: history };
     const effects = run.runTurn(run.setup, history);
     const summary = effects.find((effect) => effect.type === 'turnEnded');
     const threw = effects.find((effect) => effect.type === 'threw');
     if (threw) throw new ProgramError(threw.message, 'code', threw.line);
     // A sweep limits its own work.
-    if (request.sinceMs === undefined) lines += summary?.lines ?? 0;
+    if (sinceMs === undefined) lines += summary?.lines ?? 0;
     if (lines > designLimits.linesPerRun)
       throw new ProgramError(
         'This claim computes too much. Keep a count in a field, and compare that.',
         'code',
         run.claims[claim]!.line,
       );
-    return effects
-      .filter((effect) => effect.type === 'judged')
-      .map(({ reading }) => ({
-        ...withoutVacuousPass(run, claim, reading),
-        seq: undefined,
-        hasReadClock: summary?.hasReadClock ?? false,
-      }));
+    const readings: TimedReading[] = [];
+    const timing = { seq: undefined, hasReadClock: summary?.hasReadClock ?? false };
+    // A spread that adds fields is several times slower, and a search does this at every change of every run.
+    for (const effect of effects)
+      if (effect.type === 'judged')
+        readings.push(Object.assign({}, withoutVacuousPass(run, claim, effect.reading), timing));
+    return readings;
   };
 }
 

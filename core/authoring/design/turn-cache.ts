@@ -18,7 +18,9 @@ const readsClock = (effects: readonly ParticipantEffect[]): boolean =>
 /** The runs of a search mostly differ in timing, which most turns can't see. Those need no sandbox. */
 export function turnCache(sandbox: Sandbox): TurnCache {
   let characters = 0;
+  let hasProcesses = true;
   const measured: RunDesignTurn = (setup, history) => {
+    hasProcesses = true;
     const effects = sandbox.runTurn(setup, history) as ParticipantEffect[];
     characters += JSON.stringify([history.event, effects]).length;
     return effects;
@@ -36,7 +38,8 @@ export function turnCache(sandbox: Sandbox): TurnCache {
   return {
     runTurn: (setup, history) => remembered(setup, history),
     beginRun() {
-      sandbox.reset();
+      if (hasProcesses) sandbox.reset();
+      hasProcesses = false;
       if (characters <= maxCharacters) return;
       characters = 0;
       remembered = emptyCache();

@@ -37,11 +37,11 @@ export function addColumn(kind: DesignColumn['kind'], given: unknown, id?: strin
 export function declareParticipant(kind: 'participant' | 'store', title: unknown, body: unknown = {}): object {
   if (typeof body !== 'object' || body === null || Array.isArray(body))
     throw new TypeError(`Fields and methods go in an object: ${kind}('Orders', { count: 0, add() { … } })`);
+  const instanceFields = body.constructor === Object ? [] : Object.entries(body);
   const [bound] =
-    Object.entries(body).find(
-      ([, value]) => typeof value === 'function' && /\bthis\b|\[native code]/.test(String(value)),
-    ) ?? [];
-  if (bound !== undefined && body.constructor !== Object)
+    instanceFields.find(([, value]) => typeof value === 'function' && /\bthis\b|\[native code]/.test(String(value))) ??
+    [];
+  if (bound !== undefined)
     throw new TypeError(
       `"${bound}" would change the instance, not the participant. Make it a method: ${bound}() { … }`,
     );
@@ -55,8 +55,10 @@ export function declareParticipant(kind: 'participant' | 'store', title: unknown
 /** Includes the methods of a class. */
 function membersOf(body: object | null): PropertyDescriptorMap {
   if (body === null || body === Object.prototype) return {};
-  const { constructor: _, ...own } = Object.getOwnPropertyDescriptors(body);
-  return { ...membersOf(Object.getPrototypeOf(body) as object | null), ...own };
+  const own: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(body);
+  Reflect.deleteProperty(own, 'constructor');
+  const prototype = Object.getPrototypeOf(body) as object | null;
+  return prototype === Object.prototype ? own : { ...membersOf(prototype), ...own };
 }
 
 /** A participant as one process sees it: its own fields and methods are local, and the methods of others send messages. */

@@ -8,8 +8,8 @@ export const usualTickMs = 2000;
 
 /** The ensemble that takes part: `server-1` and so on. Limits and defaults are those of zoo.cfg. */
 export interface EnsembleSettings {
-  /** 1 by default. */
-  servers?: 1 | 3 | 5;
+  /** 1 by default. A run in which nobody connects is faster with 0. */
+  servers?: 0 | 1 | 3 | 5;
   /** Granularity of session expiry, and half the smallest session timeout; 2,000 by default. */
   tickTimeMs?: number;
   /** When the first tick falls on which sessions can expire; 0 by default. */

@@ -1,4 +1,4 @@
-import type { Fault } from '../scenario/faults.ts';
+import { roundToMicros, type Fault } from '../scenario/faults.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { NetworkSettings } from '../scenario/scenario.ts';
 import { uniformMs, type Draw } from './server/streams.ts';
@@ -41,13 +41,17 @@ export function simulatedNetwork(
 
   function createPath(from: string, to: string): NetworkPath {
     const direction = `${roleOf(from)} to ${roleOf(to)}`;
-    const latency = streamOf(`latency ${direction}`);
+    // A fixed latency needs no stream, and a short run spends more on starting one than on its messages.
+    let latency: Draw | undefined;
     const loss = settings.loss > 0 ? streamOf(`loss ${direction}`) : () => 1;
     const partitions = faults
       .filter((fault) => fault.type === 'partition')
       .filter((partition) => separates(partition, from, to));
     return (nowMs, range = settings.latencyMs) => {
-      const latencyMs = uniformMs(latency, range);
+      const latencyMs =
+        range[0] === range[1]
+          ? roundToMicros(range[0])
+          : uniformMs((latency ??= streamOf(`latency ${direction}`)), range);
       if (loss() < settings.loss || isCut(nowMs, from, to)) return undefined;
       return departureMs(nowMs, partitions) + latencyMs;
     };
