@@ -19,6 +19,8 @@ for (let i = 0; i < 8; i++)
   });
 claim.always('It never counts too much.', () => db.get('n') <= 160);`;
 
+const paxos = readFileSync('core/authoring/design/fixtures/pairs/16-paxos.js', 'utf8');
+
 async function open(page: Page, code: string): Promise<void> {
   await page.goto(`write-design.html${await designFragment(code)}`);
 }
@@ -85,6 +87,42 @@ test('a step shows its line, a mistake keeps the last picture, and labels stay t
   await expect(field(page)).not.toBeFocused();
   const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save SVG')]);
   expect(readFileSync(await saved.path(), 'utf8')).toMatch(/^<svg(?!.*<b>).*first/s);
+});
+
+for (const [width, height] of [
+  [390, 844],
+  [1280, 720],
+] as const)
+  test(`a long counterexample shows its heading, names, marked row and fields at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, paxos);
+    await press(page, 'Break it');
+    const whole = { ratio: 0.99 };
+    await expect(page.getByRole('heading', { name: 'It breaks if' })).toBeInViewport(whole);
+    await expect(page.getByRole('heading', { name: 'It breaks.' })).toBeInViewport(whole);
+    await expect(page.locator('.drawing text', { hasText: 'becomes false here' })).toBeInViewport(whole);
+    await expect(page.locator('.drawing text', { hasText: 'prepare 1' }).first()).not.toBeInViewport();
+    await expect(page.locator('.names text', { hasText: 'P2' })).toBeInViewport(whole);
+    await page.getByRole('button', { name: 'prepare 2' }).first().click();
+    const fields = page.getByRole('group', { name: 'Fields' });
+    await expect(fields.locator('mark')).toHaveText(['promised = 2']);
+    await expect(fields).toContainText(/C\s*promised = 1/);
+    await expect(fields).toBeInViewport(whole);
+    const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save SVG')]);
+    expect(readFileSync(await saved.path(), 'utf8')).toContain('It breaks if');
+  });
+
+test('a wrapped line keeps its indentation, and a click on it puts the caret there', async ({ page }) => {
+  const code = `{\n      // ${'word '.repeat(30)}\n      const x = [${'1, '.repeat(40)}'target'];\n}`;
+  await open(page, code);
+  const lefts = await page
+    .locator('[data-line="2"] .comment')
+    .evaluate((span) => [...span.getClientRects()].map(({ left }) => left));
+  expect(lefts.at(-1)).toBeGreaterThan(lefts[0]!);
+  const { x, y, height } = (await page.locator('[data-line="3"] .string').boundingBox())!;
+  await page.mouse.click(x + 1, y + height / 2);
+  await page.keyboard.type('_');
+  await expect(field(page)).toHaveValue(code.replace("'target'", "_'target'"));
 });
 
 test('a draft survives a reload, an example, a link, Back and another tab', async ({ page, context }) => {

@@ -10,9 +10,10 @@ import type { SourceNames } from '../sandbox/source-names.ts';
 import { designActors, designSetup } from './actors.ts';
 import { failedAssertions } from './failed-assertions.ts';
 import { crashesIn } from './crashes.ts';
-import type { DesignCase, DesignCrash, DesignRun, UnjudgedDesignRun, Waiter } from './design.ts';
+import type { DesignCase, DesignCrash, DesignRun, FieldReader, UnjudgedDesignRun, Waiter } from './design.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
 import { lengthOf } from './design-scenario.ts';
+import { fieldReader } from './field-reader.ts';
 import { hiddenHangs } from './hidden-hangs.ts';
 import { isInvariant, judgeClaim, type RunToJudge } from './judge-claims.ts';
 import { livelockIn } from './livelock.ts';
@@ -83,6 +84,12 @@ export class SandboxedCase implements DesignCase {
   freshActors(isLegacyReplay: boolean): Actors {
     this.#turns.beginRun();
     return designActors(this.plan, this.#index, this.#turns.runTurn, isLegacyReplay);
+  }
+
+  fieldReader({ records }: DesignRun): FieldReader {
+    this.#turns.beginRun();
+    const setup = designSetup('judge', this.#index);
+    return fieldReader(records, (history) => this.#turns.runTurn(setup, history));
   }
 
   judge({ failure, hasSetLength, isCutShort, ...run }: UnjudgedDesignRun): DesignRun {

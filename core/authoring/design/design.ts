@@ -42,6 +42,8 @@ export interface DesignCase extends CaseRun {
   run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun;
   /** For a replay. It frees the processes of the run before. */
   freshActors(isLegacyReplay: boolean): Actors;
+  /** It frees the processes of the run before. */
+  fieldReader(run: DesignRun): FieldReader;
   judge(run: UnjudgedDesignRun): DesignRun;
   /** The waiters of a disturbed run that would be reported as hanging, despite a loop or a fault elsewhere. Costs further runs. */
   hiddenHangs(run: DesignRun, disturbances: readonly Disturbance[]): Waiter[];
@@ -52,6 +54,9 @@ export interface DesignCase extends CaseRun {
   /** What the claims read, and which code has run so far. Call it between runs. */
   inspect(): InspectedCase | undefined;
 }
+
+/** Gives a participant's fields after a record, each as `promised = 2`. It never goes back to an earlier record. */
+export type FieldReader = (who: string, seq: number) => string[];
 
 /** Plain data. */
 export interface DesignRun {

@@ -1,6 +1,6 @@
 /** Evaluates claims on the recorded fields, in a process of its own, so that they can't disturb the run. */
 
-import type { ClaimReading, JudgeRequest } from '../../machines/program/design-protocol.ts';
+import type { ClaimReading, FieldUpdate, JudgeRequest } from '../../machines/program/design-protocol.ts';
 import { describeError } from '../errors.ts';
 import { assertReadsNoFirstValue, assertVariablesUnchanged } from './constants.ts';
 import { formatValue, labelOf } from './labels.ts';
@@ -23,6 +23,16 @@ export function rollBack(): void {
 }
 
 export function judge({ updates, claim, sinceMs }: JudgeRequest): void {
+  applyUpdates(updates);
+  const readings = sinceMs === undefined ? [evaluate(claim)] : sweep(sinceMs, () => evaluate(claim, true));
+  for (const reading of readings) emitEffect({ type: 'judged', reading });
+  const process = running();
+  // A claim that fails with an error may have changed a variable.
+  if (readings.some(({ error }) => error)) spareJudges.delete(process.setup.caseIndex);
+  else spareJudges.set(process.setup.caseIndex, process);
+}
+
+export function applyUpdates(updates: readonly FieldUpdate[]): void {
   const process = running();
   process.stage = 'judging';
   process.counts.turnsAtOnce = 0;
@@ -33,11 +43,6 @@ export function judge({ updates, claim, sinceMs }: JudgeRequest): void {
     if (isCrash) fields.crash(changes);
     else for (const change of changes) fields.restore(change);
   }
-  const readings = sinceMs === undefined ? [evaluate(claim)] : sweep(sinceMs, () => evaluate(claim, true));
-  for (const reading of readings) emitEffect({ type: 'judged', reading });
-  // A claim that fails with an error may have changed a variable.
-  if (readings.some(({ error }) => error)) spareJudges.delete(process.setup.caseIndex);
-  else spareJudges.set(process.setup.caseIndex, process);
 }
 
 /** @param isTimed whether only the clock has moved since the last reading. */

@@ -19,6 +19,7 @@
   const runner = new DesignRunner();
   let editor = $state<ReturnType<typeof Editor>>();
   let diagram = $state<ReturnType<typeof Diagram>>();
+  let result: HTMLElement;
   let step = $state<number>();
   let shared = $state('');
   /** The code before and after the search's lines were added. */
@@ -46,6 +47,12 @@
   $effect.pre(() => {
     void shown;
     step = undefined;
+  });
+
+  // On a phone, the result begins below the editor.
+  const searchState = $derived(runner.search?.state);
+  $effect(() => {
+    if (searchState === 'finished') result.scrollIntoView({ block: 'nearest' });
   });
 
   const goToLine = (line: number) => editor?.goTo(line);
@@ -119,7 +126,7 @@
       ondone={(message) => (shared = message)}
     />
   </div>
-  <div class="stack">
+  <div class="result stack" class:found bind:this={result}>
     <Verdict
       {runner}
       {verdict}
@@ -132,6 +139,7 @@
         bind:this={diagram}
         bind:step
         sequence={shown.sequence}
+        fields={shown.fields}
         title={titleOf(code)}
         {isStale}
         source={currentLine ? code.split('\n')[currentLine - 1] : undefined}
@@ -193,6 +201,14 @@
   @media screen and (max-width: 900px) {
     .code {
       height: max(200px, 100svh - 370px);
+    }
+    /* A counterexample's verdict, heading and marked row fit on one screen. */
+    .found {
+      height: 100svh;
+      padding-top: 8px;
+    }
+    .found > :global(section) {
+      max-height: 35svh;
     }
   }
   @media screen and (min-width: 901px) {

@@ -57,6 +57,7 @@
     <Diagram
       bind:step
       {sequence}
+      fields={shown.fields}
       title={titleOf(code)}
       isStale={false}
       source={currentLine ? code.split('\n')[currentLine - 1] : undefined}

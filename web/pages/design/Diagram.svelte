@@ -1,17 +1,22 @@
 <!-- A sequence diagram at the width of its column, with a button over each row. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ColumnFields } from '../../../core/authoring/design/diagram/row-fields.ts';
   import { svgFile, svgMargin } from '../../../core/pictures/frame/figure/in-page.ts';
   import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
-  import type { Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
+  import { isDecisive, type Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
   import { sequenceAtWidth } from '../../../core/pictures/frame/sequence/sequence-drawing.ts';
   import { showSequence } from '../../../core/pictures/views/sequence.ts';
   import { keepInView } from '../../debugger/keep-in-view.ts';
   import { isTaken } from '../../player/keys.ts';
   import TransportButton from '../../player/TransportButton.svelte';
   import { download, fileNameOf } from '../../views/share/download.ts';
+  import FieldValues from './FieldValues.svelte';
 
   interface Props {
     sequence: Sequence;
+    /** For each row. */
+    fields: ColumnFields[][];
     title: string;
     /** It belongs to earlier code. */
     isStale: boolean;
@@ -20,7 +25,10 @@
     /** The code of that row. */
     source: string | undefined;
   }
-  let { sequence, title, isStale, step = $bindable(), source }: Props = $props();
+  let { sequence, fields, title, isStale, step = $bindable(), source }: Props = $props();
+
+  /** For the row's frame, and the outcome under it. */
+  const roomBelowMarked = 130;
 
   let width = $state(0);
   let list = $state<HTMLElement>();
@@ -28,18 +36,33 @@
   const heading = $derived(sequence.heading);
   /** With less room than this, the diagram scrolls sideways. */
   const leastWidth = $derived(Math.max(260, 58 * sequence.columns.length));
-  const { drawing, places: rows } = $derived(sequenceAtWidth(sequence, Math.max(leastWidth, width - 2 * svgMargin)));
+  const drawnWidth = $derived(Math.max(leastWidth, width - 2 * svgMargin));
+  /** The heading stands above the sheet, where it can't scroll away. */
+  const { drawing, names, places: rows } = $derived(sequenceAtWidth({ ...sequence, heading: undefined }, drawnWidth));
+  const namesHeight = $derived(names.view.height + svgMargin);
   const { stops } = $derived(showSequence(sequence));
   const svg = $derived(markupOf(svgFile(drawing, { title })));
 
-  // Typing keeps the reader's place, but a counterexample is read from its heading.
+  const isMeasured = $derived(width > 0);
+
+  // Typing keeps the reader's place, but a counterexample opens at the row where it goes wrong.
   $effect(() => {
-    void heading;
     sheet.scrollTop = 0;
+    if (heading === undefined || !isMeasured) return;
+    untrack(revealMarked);
   });
 
+  function revealMarked(): void {
+    const marked = rows[sequence.rows.findIndex(isDecisive)];
+    if (marked)
+      sheet.scrollTop = Math.min(marked.top - namesHeight, marked.bottom + roomBelowMarked - sheet.clientHeight);
+  }
+
+  const reveal = (row: HTMLElement): void => keepInView(row, sheet, namesHeight);
+
   export function save(): void {
-    download(`${fileNameOf(title.toLowerCase()) || 'design'}.svg`, svg, 'image/svg+xml');
+    const whole = markupOf(svgFile(sequenceAtWidth(sequence, drawnWidth).drawing, { title }));
+    download(`${fileNameOf(title.toLowerCase()) || 'design'}.svg`, whole, 'image/svg+xml');
   }
 
   /** Beyond either end, no row is current. */
@@ -74,14 +97,19 @@
 
 <figure class="stack" class:stale={isStale}>
   {#if isStale}<figcaption>Out of date: the last version that ran</figcaption>{/if}
+  {#if heading}<h3>{heading}</h3>{/if}
   <div class="sheet" bind:this={sheet}>
+    <div class="names no-print" aria-hidden="true" style:--top="{names.view.y}px" style:--height="{namesHeight}px">
+      <!-- eslint-disable-next-line svelte/no-at-html-tags -- markupOf escapes all text -->
+      {@html markupOf(svgFile(names, { title: '' }))}
+    </div>
     <div class="drawing" bind:clientWidth={width}>
       <!-- eslint-disable-next-line svelte/no-at-html-tags -- markupOf escapes all text -->
       {@html svg}
     </div>
     <ol class="no-print" aria-label="Steps" style:--width="{drawing.view.width + 2 * svgMargin}px" bind:this={list}>
       {#each rows as { top, bottom }, at (at)}
-        <li style:top="{top + svgMargin}px" style:height="{bottom - top}px" {@attach at === step && keepInView}>
+        <li style:top="{top + svgMargin}px" style:height="{bottom - top}px" {@attach at === step && reveal}>
           <button
             type="button"
             aria-label={stops[at]!.text}
@@ -93,10 +121,11 @@
       {/each}
     </ol>
   </div>
+  {#if step !== undefined && fields[step]?.length}<FieldValues columns={fields[step]!} />{/if}
   <div class="steps row no-print">
     <p class="muted" aria-live="polite">
       {#if step === undefined}
-        Step through it, or press a row to see its line.
+        Step through it, or press a row to see its line and the fields.
       {:else}
         <b>{step + 1} of {rows.length}</b>
         <span class="unseen">{stops[step]?.text}</span>
@@ -125,17 +154,34 @@
     pointer-events: none;
     transition: opacity 0.2s;
   }
-  .drawing :global(svg) {
+  h3 {
+    flex: none;
+    padding-bottom: 6px;
+    font: 600 15px/1.35 var(--sans);
+    overflow-wrap: anywhere;
+  }
+  /* It lies over the drawing's own names, and takes no room. */
+  .names {
+    position: sticky;
+    z-index: 1;
+    top: 0;
+    width: max-content;
+    height: var(--height);
+    margin-block: var(--top) calc(-1 * (var(--top) + var(--height)));
+    overflow: hidden;
+    background: var(--ground);
+  }
+  :is(.drawing, .names) :global(svg) {
     display: block;
     /* The file follows the system's theme, and the page the reader's choice. */
     color-scheme: inherit !important;
   }
-  .stale .drawing {
+  .stale :is(.drawing, .names :global(svg)) {
     opacity: 0.5;
   }
   figcaption {
     position: absolute;
-    z-index: 1;
+    z-index: 2;
     top: -16px;
     align-self: center;
     border: 1px solid var(--line);
@@ -176,8 +222,10 @@
     display: none;
   }
   @media screen and (max-width: 900px) {
-    .sheet {
-      max-height: calc(100svh - 120px);
+    /* With a fixed height, the fields don't move the buttons. */
+    figure {
+      flex: 0 1 auto;
+      height: calc(100svh - 44px);
     }
     .steps {
       container: transport / inline-size;

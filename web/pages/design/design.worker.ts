@@ -24,10 +24,10 @@ function search(design: Design, reply: (reply: DesignReply) => void): void {
   let step = steps.next();
   for (; !step.done; step = steps.next()) {
     if (performance.now() - reportedMs < progressEveryMs) continue;
-    reply(searchReply(step.value));
+    reply(searchReply(design, step.value));
     reportedMs = performance.now();
   }
-  reply(searchReply(step.value));
+  reply(searchReply(design, step.value));
 }
 
 onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, trace }, reply) => {

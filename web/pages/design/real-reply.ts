@@ -14,5 +14,5 @@ export interface RealReply {
 export function realReply(design: Design, trace: Trace): RealReply | MistakeReply {
   const real = judgeRealDesign(design, trace);
   if ('altered' in real) return { is: 'mistake', message: real.altered };
-  return { is: 'real', real: writtenReply(real), simulated: writtenReply(design), comparison: real.comparison };
+  return { is: 'real', real: writtenReply(design, real), simulated: writtenReply(design), comparison: real.comparison };
 }

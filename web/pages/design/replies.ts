@@ -1,6 +1,7 @@
 /** What the worker sends to the page. Traces stay behind: they are large, and the page needs only their diagrams. */
 import type { CaseRun, Design, DesignDiagnostic, DesignRun } from '../../../core/authoring/design/design.ts';
 import { designSequence } from '../../../core/authoring/design/diagram/design-sequence.ts';
+import { type ColumnFields, rowFields, type RunOfCase } from '../../../core/authoring/design/diagram/row-fields.ts';
 import { logsOf } from '../../../core/authoring/design/logs-of.ts';
 import type { DesignCounterexample, DesignSearch } from '../../../core/authoring/design/search/search-design.ts';
 import { excerptAtRow } from '../../../core/pictures/frame/sequence/excerpt.ts';
@@ -24,6 +25,8 @@ export interface MistakeReply {
 
 interface DrawnRuns {
   sequence: Sequence;
+  /** For each row. */
+  fields: ColumnFields[][];
   logs: DesignDiagnostic[];
 }
 
@@ -37,10 +40,12 @@ export interface SearchReply extends Pick<DesignSearch, 'runs' | 'part' | 'summa
   found?: DrawnRuns & Pick<DesignCounterexample, 'heading' | 'message' | 'line' | 'lines'>;
 }
 
-export function writtenReply({ cases, findings, warnings }: Design<CaseRun>): WrittenReply {
+/** @param judged the design's real runs, if those are to be drawn. */
+export function writtenReply(design: Design, judged: Design<CaseRun> = design): WrittenReply {
+  const { cases, findings, warnings } = judged;
   return {
     is: 'written',
-    sequence: excerptAtRow(designSequence(cases.map(({ asWritten }) => asWritten))),
+    ...diagramOf(cases.map(({ asWritten }, index) => ({ source: design.cases[index]!, run: asWritten }))),
     logs: cases.flatMap(({ asWritten, title }) => consoleOf(asWritten, title)),
     claims: cases.flatMap(({ plan }) => plan.claims),
     findings,
@@ -48,14 +53,14 @@ export function writtenReply({ cases, findings, warnings }: Design<CaseRun>): Wr
   };
 }
 
-export function searchReply({ runs, part, summary, counterexample }: DesignSearch): SearchReply {
+export function searchReply(design: Design, { runs, part, summary, counterexample }: DesignSearch): SearchReply {
   const progress: SearchReply = { is: 'search', runs, part, summary };
   if (!counterexample) return progress;
-  const { run, heading, message, line, lines } = counterexample;
+  const { caseIndex, run, heading, message, line, lines } = counterexample;
   return {
     ...progress,
     found: {
-      sequence: excerptAtRow(designSequence([run], heading)),
+      ...diagramOf([{ source: design.cases[caseIndex]!, run }], heading),
       logs: consoleOf(run),
       heading,
       message,
@@ -63,6 +68,16 @@ export function searchReply({ runs, part, summary, counterexample }: DesignSearc
       lines,
     },
   };
+}
+
+function diagramOf(runs: readonly RunOfCase[], heading?: string): Omit<DrawnRuns, 'logs'> {
+  const sequence = excerptAtRow(
+    designSequence(
+      runs.map(({ run }) => run),
+      heading,
+    ),
+  );
+  return { sequence, fields: rowFields(sequence, runs) };
 }
 
 function consoleOf(run: DesignRun, title?: string): DesignDiagnostic[] {

@@ -47,8 +47,9 @@ export function noteAt(point: RunPoint, look: NoteRow['look'], text: string, mor
 export type ArrowFields = Pick<MessageRow, 'from' | 'to' | 'text' | 'look' | 'isReply' | 'course'>;
 
 export function arrowAt(points: DraftRow['points'], arrow: ArrowFields): DraftRow {
+  const arrival = points.find(({ who }) => who === arrow.to);
   return {
-    row: { is: 'message', ...arrow, ...baseOf(points[0]) },
+    row: { is: 'message', ...arrow, ...baseOf(points[0]), ...(arrival && { arrivalSeq: Math.floor(arrival.seq) }) },
     points,
     isHidden: points[0].scope?.isQuiet === true,
   };

@@ -31,6 +31,8 @@ export interface DrawnSequence {
   height: number;
   /** One for each row. */
   places: readonly { top: number; bottom: number }[];
+  /** The names above the lifelines, which are also among the `shapes`. */
+  names: { shapes: Shape[]; top: number; bottom: number };
 }
 
 /** A longer time, such as `10 min 5 s`, takes two lines. */
@@ -58,12 +60,13 @@ export function drawSequence(sequence: Sequence, width: number): DrawnSequence {
     reach: () => 0,
     y: 0,
   };
-  if (sequence.heading) {
-    drawOutcomes(sheet, [{ text: sequence.heading, look: 'plain' }]);
-    drawCauseNotes(sheet, sequence);
-    sheet.y += 10;
-  }
+  if (sequence.heading) drawOutcomes(sheet, [{ text: sequence.heading, look: 'plain' }]);
+  drawCauseNotes(sheet, sequence);
+  if (sheet.y > 0) sheet.y += 10;
+  const top = sheet.y;
+  const firstName = sheet.shapes.length;
   const tops = drawHeads(sheet, heads, true);
+  const names = { shapes: sheet.shapes.slice(firstName), top, bottom: sheet.y };
   const places = drawRows(sheet, sequence, heads, bars);
   const end = places.at(-1)?.barsTo ?? sheet.y;
   for (const [index, x] of [...lifelines.values()].entries()) line(behind, 'wire', [x, tops[index]!], [x, end]);
@@ -80,5 +83,6 @@ export function drawSequence(sequence: Sequence, width: number): DrawnSequence {
     shapes: [behind, sheet.masks, sheet.tints, sheet].flatMap((layer) => layer.shapes),
     height: sheet.y,
     places,
+    names,
   };
 }

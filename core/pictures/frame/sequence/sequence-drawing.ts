@@ -12,6 +12,8 @@ type SequenceDrawings = (size: DrawingSize, marked?: readonly [number, number]) 
 interface Unmarked {
   drawing: PageDrawing;
   places: DrawnSequence['places'];
+  /** Only the names above the lifelines, for a page to keep in view. */
+  names: PageDrawing;
 }
 
 /** The fifth and the sixth column each widen a drawing by this much. A page then scales it down a little. */
@@ -41,12 +43,21 @@ function unmarked(sequence: Sequence, size: DrawingSize): Unmarked {
 }
 
 export function sequenceAtWidth(sequence: Sequence, width: number): Unmarked {
-  const { height, shapes, places } = drawSequence(sequence, width);
+  const { height, shapes, places, names } = drawSequence(sequence, width);
   const drawing: PageDrawing = {
     view: { x: 0, y: 0, width, height },
     shapes,
     rules: [...rules, ...sequenceRules],
     description: describeSequence(sequence),
   };
-  return { drawing: sequence.omitted === undefined ? drawing : withFootnote(drawing, sequence.omitted), places };
+  return {
+    drawing: sequence.omitted === undefined ? drawing : withFootnote(drawing, sequence.omitted),
+    places,
+    names: {
+      ...drawing,
+      view: { x: 0, y: names.top, width, height: names.bottom - names.top },
+      shapes: names.shapes,
+      description: '',
+    },
+  };
 }

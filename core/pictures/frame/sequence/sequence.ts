@@ -74,6 +74,8 @@ export interface MessageRow extends RowBase {
   look: 'request' | 'success' | 'neutral' | 'error' | 'risk' | 'harm';
   /** A delayed message has two rows: where it `departs`, and where it `arrives`. */
   course?: 'lost' | 'departs' | 'arrives';
+  /** The record at which its receiver handles it. Only a design's rows have it. */
+  arrivalSeq?: number;
 }
 
 export interface NoteRow extends RowBase {
