@@ -130,8 +130,17 @@ export function warningsOf(each: CaseRun, _: number, cases: readonly CaseRun[]):
     ...waitWarnings(run),
     ...errorWarnings(run),
     ...idleRestarts(run),
+    ...skewWarnings(run),
   ];
   return [...new Map(warnings.map(({ line, message }) => [line, { line, message: inCase(each, message) }])).values()];
+}
+
+/** A deadline in a field may come from a wrong clock, and then means nothing on the true one. */
+function skewWarnings({ plan, records, claims }: DesignRun): DesignDiagnostic[] {
+  const skew = records.find((record) => record.kind === 'step' && record.event.type === 'skewed');
+  if (!skew) return [];
+  const message = `This claim reads the true clock, but ${nameOf(plan, participantOf(skew.actor))}’s is skewed. Claim what the participants do, without Date.`;
+  return claims.filter(({ hasReadClock }) => hasReadClock).map(({ claim }) => ({ line: claim.line, message }));
 }
 
 /** A shorter wait at the end of a run is just a call in progress. */

@@ -89,6 +89,15 @@ describe('fault.skew', () => {
     expect(notes).toEqual(['0 5000 5000', '1000 6000 6000', '2000 5500 5500']);
   });
 
+  test('a claim reads the true clock, and a warning says so', async () => {
+    const { findings, warnings } = await designOf(`const a = participant('A', { at: 0 }); fault.skew(a, '5s');
+      at(0, a, (me) => { me.at = Date.now(); });
+      claim('It is ahead.', () => a.at === Date.now() + 5000);
+      claim('It has run.', () => a.at > 0);`);
+    expect(findings).toEqual([]);
+    expect(warnings).toEqual([{ line: 3, message: expect.stringContaining('true clock, but A’s is skewed') }]);
+  });
+
   test('a clock also jumps while its process is down or frozen', async () => {
     const skew = `${clock} at(0, a, () => {}); at(50, () => fault.skew(a, -20));`;
     expect(await notesOf(`${skew} fault.kill(a, { restartAfter: 100 });`)).toEqual(['100 80']);
