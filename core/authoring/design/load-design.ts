@@ -1,4 +1,5 @@
 import { designNames, narrator } from '../../machines/program/design-protocol.ts';
+import { ignoredCode, unrefWarning } from '../sandbox/ignored-code.ts';
 import { parseProgram } from '../sandbox/instrument.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
@@ -6,7 +7,6 @@ import { sourceNames } from '../sandbox/source-names.ts';
 import { SandboxedCase } from './design-case.ts';
 import type { Design, DesignCase, DesignDiagnostic } from './design.ts';
 import { findingsOf, inCase, warningsOf } from './findings.ts';
-import { ignoredCode, unrefWarning } from './ignored-code.ts';
 import { inspectCase } from './inspect-case.ts';
 import { settingWarnings } from './setting-warnings.ts';
 import { turnCache } from './turn-cache.ts';

@@ -7,6 +7,7 @@ import { designActors } from './actors.ts';
 import { codeEffects } from './code-effects.ts';
 import { designOf } from './fixtures/design-of.ts';
 import { diagramOf, transcriptOf } from './fixtures/transcript.ts';
+import { drawsRandom } from './random-numbers.ts';
 import { firstAltered } from './real/replay-case.ts';
 import { simulateDesign } from './simulate-design.ts';
 
@@ -76,8 +77,10 @@ describe('a wait function', () => {
   test('is drawn, and is no random number', async () => {
     const code = 'await retry({ tries: 2, wait: (n, e) => e.retryAfter }, () => b.busy()).catch(() => {});';
     expect(transcriptOf(await diagramOf(inA(code))).join('\n')).toMatch(/\[wait\].*5\ss/);
-    expect((await runOf(code)).usesRandom).toBe(false);
-    expect((await runOf("await retry({ jitter: '1s' }, () => b.busy()).catch(() => {});")).usesRandom).toBe(true);
+    expect((await runOf(code)).records.some(drawsRandom)).toBe(false);
+    expect(
+      (await runOf("await retry({ jitter: '1s' }, () => b.busy()).catch(() => {});")).records.some(drawsRandom),
+    ).toBe(true);
   });
 });
 

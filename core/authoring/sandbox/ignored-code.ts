@@ -3,9 +3,8 @@
 import type { AnyNode, CallExpression, Program } from 'acorn';
 import { full } from 'acorn-walk';
 import { counted } from '../../text/count.ts';
-import { propertyName } from '../sandbox/source-names.ts';
-import { lineOf } from '../sandbox/wrap.ts';
-import type { DesignDiagnostic } from './design.ts';
+import { propertyName } from './source-names.ts';
+import { lineOf } from './wrap.ts';
 
 export const unrefWarning =
   'unref() has no effect, since a participant stays up like a server. Clear the timer instead.';
@@ -33,11 +32,15 @@ const parameters = new Map(
     'fault.partition': ['who', 'other', 'time', 'label'],
     'fault.drop': ['from', 'to', '{ … }'],
     'fault.delay': ['from', 'to', 'time', '{ … }'],
+    'fault.fail': ['from', 'to', '{ … }'],
+    'fault.duplicate': ['from', 'to', 'time', '{ … }'],
+    'fault.skew': ['who', 'time'],
+    'fault.seed': ['number'],
     'fault.startAt': ['who', 'time', '{ … }'],
   }),
 );
 
-export function ignoredCode(program: Program): DesignDiagnostic[] {
+export function ignoredCode(program: Program): { line: number; message: string }[] {
   const calls: CallExpression[] = [];
   const declared = new Set<string>();
   const breakers = new Set<string>();
