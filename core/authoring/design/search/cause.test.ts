@@ -85,6 +85,13 @@ describe('the race', () => {
       ['B’s “take” now arrives while W is still handling A’s “take”.'],
     ],
     [
+      'two calls that read the same',
+      `${cast} const d = participant('D', { n: 0, add() { this.n++; } });
+      for (const time of [0, 1000]) at(time, a, () => d.add());`,
+      delay('a', 'd', 1),
+      ['A’s “add” now overtakes the one before.'],
+    ],
+    [
       'replicas',
       `${cast} const all = [c, store('Copy')];
       at(0, a, () => all.map((each) => each.set('n', 1))); at('1s', b, () => all.map((each) => each.get('n')));`,

@@ -55,8 +55,10 @@ function placesOf(plan: DesignPlan, races: readonly Race[]): string {
 function describeRace(plan: DesignPlan, { early, late, read, isOverlap }: Race): string {
   const first = describeAct(plan, early) + purposeOf(plan, early, late);
   const rivals = read ? `${describeAct(plan, read)} and “${late.label}”` : describeAct(plan, late);
-  const second = rivals + purposeOf(plan, late, early);
+  const full = rivals + purposeOf(plan, late, early);
+  const second = full === first ? 'the one before' : full;
   if (isOverlap) return `${first} now arrives while ${nameIn(plan, late.at)} is still handling ${second}.`;
+  if (full === first) return `${first} now overtakes ${second}.`;
   return `${first} now comes ${read ? 'between' : 'before'} ${second}.`;
 }
 
