@@ -1,6 +1,6 @@
 /** The author's `assume`, which says what the search may hold against the design. It changes no run. */
 
-import { faultNames, type Assumption, type FaultName } from '../../machines/program/assumptions.ts';
+import { faultNames, type FaultAssumption, type FaultName } from '../../machines/program/assumptions.ts';
 import { parseTime, validOptions, validParticipant } from './arguments.ts';
 import { idOf } from './pack.ts';
 import { assertDeclaring, running } from './process.ts';
@@ -13,7 +13,7 @@ export function assume(options: unknown): void {
     if (value !== undefined) plan.assumed = { ...plan.assumed, [name]: assumptionOf(name as FaultName, value) };
 }
 
-function assumptionOf(name: FaultName, value: unknown): Assumption {
+function assumptionOf(name: FaultName, value: unknown): FaultAssumption {
   if (typeof value === 'boolean') return value ? {} : { who: [] };
   if (name === 'seed') throw new TypeError('Random numbers either vary or don’t. Write assume({ seed: false })');
   const usage = `assume({ ${name}: [who] })`;

@@ -16,7 +16,7 @@ export const faultNames = [
 export type FaultName = (typeof faultNames)[number];
 
 /** How far a kind of fault may go. If it is empty, there is no limit. */
-export interface Assumption {
+export interface FaultAssumption {
   /** For all such faults of one run together. */
   maxMs?: number;
   /** The time was `Infinity`. */
@@ -25,4 +25,4 @@ export interface Assumption {
   who?: readonly string[];
 }
 
-export type Assumptions = Partial<Record<FaultName, Assumption>>;
+export type Assumptions = Partial<Record<FaultName, FaultAssumption>>;

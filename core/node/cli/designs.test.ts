@@ -67,13 +67,23 @@ test.each([
   expect((await callZootrope('figure', seat, '--format', format)).stdout).toMatch(expected);
 });
 
-test.each(['run --on 127.0.0.1:1', 'run --seed 1', 'break --another', 'figure --view stage'])(
+test.each(['run --on 127.0.0.1:1', 'run --seed 1', 'break --seed 1', 'figure --view stage'])(
   '%s is refused',
   async (line) => {
     const { exit, stderr } = await callZootrope(...line.split(' '), seat);
     expect([exit, stderr]).toEqual([2, expect.stringMatching(/^zootrope: --\w+ does not apply to a design.*\n$/)]);
   },
 );
+
+test('break passes within the assumptions, says what breaks outside them, and takes --another and --longer', async () => {
+  const kinds = 'startAt: false, delay: false, drop: false, fail: false, pause: false, partition: false, kill: false';
+  const quiet = await callZootrope('break', saved('assumed.js', `${lastSeat}\nassume({ ${kinds} });`), '--longer');
+  expect(quiet.exit).toBe(0);
+  expect(quiet.stdout).toMatch(/The design assumes that no start moves[^]*Outside these assumptions, it breaks if/);
+  const [first, second] = [await callZootrope('break', seat), await callZootrope('break', seat, '--another')];
+  expect([first.exit, second.stderr]).toEqual([1, '']);
+  expect(second.stdout).not.toBe(first.stdout);
+});
 
 test.each([
   ["at('1s', () => fault.kill(zk));", /real\.js:8: A real run can’t kill your ZooKeeper/],

@@ -8,6 +8,7 @@ test('every run in the manual is as it says, under twenty seeds', async () => {
     'docs/sentences.md',
     'docs/gallery.md',
     'docs/your-design.md',
+    'docs/checking-a-fix.md',
   );
   expect([exit, stderr]).toEqual([0, '']);
   expect(stdout.match(/✓/g)?.length).toBeGreaterThan(7);

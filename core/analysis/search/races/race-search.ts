@@ -12,7 +12,7 @@ import { fairly, type CostedSteps } from './fairly.ts';
 import { briefMs, FirstChanges } from './first-changes.ts';
 import { Simplifier } from './simplify.ts';
 import { slackOf } from './slack.ts';
-import { isOfPairs, stages, type SearchStage, type StagePart } from './stages.ts';
+import { isOfPairs, stages, type SearchStage, type RaceStagePart } from './stages.ts';
 import type { NewCall, RaceSubject, StartRange } from './subject.ts';
 import { sweep, unknownSlack, type SweepProbe } from './sweep.ts';
 import {
@@ -120,7 +120,7 @@ export class RaceSearch<Subject extends RaceSubject> {
   }
 
   /** @returns a task for each kind of first change, or for each error path, so that each gets an equal share. */
-  #tasksOf(subject: Subject, stage: SearchStage, { adds: kinds, to }: StagePart): CostedSteps[] {
+  #tasksOf(subject: Subject, stage: SearchStage, { adds: kinds, to }: RaceStagePart): CostedSteps[] {
     const firsts = this.#firsts.get(subject)!;
     if (stage.focus === 'errorPaths')
       return [...firsts.byNewCall].map(([site, { variation }]) =>

@@ -3,13 +3,13 @@
 import { raceKinds, type ChangeKind, type RaceKind } from './variation.ts';
 
 /** Adds a change of one of the kinds in `adds`: to the calm run, or to each run that a kind in `to` has changed. */
-export interface StagePart {
+export interface RaceStagePart {
   adds: readonly ChangeKind[];
   to?: readonly ChangeKind[];
 }
 
 export interface SearchStage {
-  parts: StagePart[];
+  parts: RaceStagePart[];
   /** It ends once this share of the budget is spent, so what it leaves goes to the later ones. */
   until: number;
   /** If its counterexample needs an unusually long fault, the next stage may still find a better one. */
@@ -24,7 +24,7 @@ export interface SearchStage {
 
 const failures = raceKinds.filter((kind) => kind !== 'delay' && kind !== 'seed');
 const losses: RaceKind[] = ['drop', 'fail', 'kill', 'halt'];
-const withStart = (kinds: readonly ChangeKind[]): StagePart[] => [
+const withStart = (kinds: readonly ChangeKind[]): RaceStagePart[] => [
   { adds: kinds, to: ['start'] },
   { adds: ['start'], to: kinds },
 ];

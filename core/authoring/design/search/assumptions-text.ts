@@ -1,6 +1,6 @@
 /** What a search took for granted, in words. */
 
-import { faultNames, type Assumption, type FaultName } from '../../../machines/program/assumptions.ts';
+import { faultNames, type FaultAssumption, type FaultName } from '../../../machines/program/assumptions.ts';
 import type { DesignPlan } from '../../../machines/program/design-protocol.ts';
 import { formatFirst, formatList } from '../../../text/sentence.ts';
 import type { CaseSubject } from './case-subject.ts';
@@ -70,7 +70,7 @@ const words: Record<FaultName, AssumptionWords> = {
   seed: { never: 'random numbers never vary', always: 'random numbers vary' },
 };
 
-function describeAssumption(plan: DesignPlan, name: FaultName, { who, maxMs, isForGood }: Assumption): string {
+function describeAssumption(plan: DesignPlan, name: FaultName, { who, maxMs, isForGood }: FaultAssumption): string {
   const { never, always, limited, only } = words[name];
   if (who) return who.length === 0 ? never : only!(who.map((id) => nameIn(plan, id)).join(' or '));
   if (maxMs !== undefined) return `${limited} ${exactDuration(maxMs)}`;

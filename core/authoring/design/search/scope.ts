@@ -1,9 +1,9 @@
 /** Which changes a search may make to a design's run, given its `assume`. */
 
 import { raceKinds, type ChangeKind, type RacePoint } from '../../../analysis/search/races/variation.ts';
-import type { Assumption, Assumptions, FaultName } from '../../../machines/program/assumptions.ts';
+import type { FaultAssumption, Assumptions, FaultName } from '../../../machines/program/assumptions.ts';
 
-interface ChangeLimit extends Pick<Assumption, 'maxMs' | 'who'> {
+interface ChangeLimit extends Pick<FaultAssumption, 'maxMs' | 'who'> {
   /** Only messages that nobody awaits. */
   isForEvents?: boolean;
 }
