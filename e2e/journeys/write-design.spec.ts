@@ -161,6 +161,18 @@ test('Stop and an edit end a search, and a quiet one says what it tried', async 
   await expect(verdict(page)).toContainText(/No counterexample found.*tried/is);
 });
 
+test('a search names the race, finds another, and repeats the assumptions', async ({ page }) => {
+  const bug = readFileSync('core/authoring/design/fixtures/pairs/01-checkact.js', 'utf8');
+  await open(
+    page,
+    `${bug}assume({ delay: false, drop: false, fail: false, pause: false, partition: false, kill: false });`,
+  );
+  await press(page, 'Break it');
+  await expect(verdict(page)).toContainText(/now comes .* The design assumes that no message is late/);
+  await press(page, 'Find another');
+  await expect(verdict(page)).toContainText('No other counterexample found.');
+});
+
 test('a stuck worker is stopped, and the next edit runs', async ({ page }) => {
   await open(page, 'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);');
   await expect(verdict(page)).toContainText('We stopped your code');

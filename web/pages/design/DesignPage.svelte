@@ -88,7 +88,7 @@
     </div>
     <h1>Your own design, in JavaScript</h1>
     <p class="muted no-print">
-      It runs in your browser as you type.
+      It runs in your browser as you type. TypeScript works too.
       <a class="link" href="./manual-your-design.html">Read the guide</a>.
     </p>
     {#if design.linkProblem}<p class="reply" data-mark="harm" role="alert">

@@ -24,6 +24,14 @@
     if (onundo) return { label: 'Undo', run: onundo };
     return { label: 'Break it', run: () => runner.startSearch(), isMain: !runner.mistake };
   });
+  /** What `--another` and `--longer` do on the command line. */
+  const further = $derived.by(() => {
+    if (runner.search?.state !== 'finished') return undefined;
+    const { another = 0, longer = 0 } = runner.search.options;
+    if (lines.length > 0) return { label: 'Find another', options: { another: another + 1, longer } };
+    if (report?.found || !report?.isCutShort) return undefined;
+    return { label: 'Search five times as long', options: { another, longer: longer + 1 } };
+  });
 </script>
 
 <section class="stack" aria-label="Verdict" aria-busy={runner.isPending} data-mark={verdict.mark}>
@@ -44,12 +52,20 @@
     {#if verdict.hint}<p class="muted">{verdict.hint}</p>{/if}
     <Notes notes={verdict.notes} {online} />
     {#if !isSearching}
+      {#each [...(report?.found?.notes ?? []), ...(report?.found?.assumed ?? [])] as text (text)}
+        <p>{text}</p>
+      {/each}
       {#each report?.summary ?? [] as paragraph (paragraph)}
         <p>{paragraph.text}</p>
         {#if paragraph.lines}{@render offer(paragraph.lines)}{/if}
       {/each}
     {/if}
     {#if lines.length > 0}{@render offer(lines)}{/if}
+    {#if further}
+      <button type="button" class="chip no-print" onclick={() => runner.startSearch(further.options)}>
+        {further.label}
+      </button>
+    {/if}
   </div>
 </section>
 

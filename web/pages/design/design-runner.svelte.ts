@@ -1,3 +1,4 @@
+import type { DesignSearchOptions } from '../../../core/authoring/design/search/search-design.ts';
 import { askSandbox, StuckError } from '../../sandbox/ask-sandbox.ts';
 import { failureMessage } from '../../worker.ts';
 import { designWorker } from './design-worker.ts';
@@ -9,6 +10,7 @@ const graceMs = 1000;
 
 interface PageSearch {
   state: 'running' | 'stopped' | 'finished';
+  options: DesignSearchOptions;
   report?: SearchReply | undefined;
   /** What stopped it, if the reader didn't. */
   mistake?: MistakeReply | undefined;
@@ -43,15 +45,15 @@ export class DesignRunner {
     this.#pause = setTimeout(() => void this.#run('draw'), this.written || this.mistake ? typingPauseMs : 0);
   }
 
-  async startSearch(): Promise<void> {
+  async startSearch(options: DesignSearchOptions = {}): Promise<void> {
     if (this.search?.state === 'running') return;
     clearTimeout(this.#pause);
     // A failure may not be the code's fault, so this tries again.
     if (this.mistake) this.isPending = true;
     if (this.isPending && !(await this.#run('draw'))) return;
     if (this.mistake) return;
-    this.search = { state: 'running' };
-    if (await this.#run('search'))
+    this.search = { state: 'running', options };
+    if (await this.#run('search', options))
       this.search = { ...this.search, state: this.search.mistake ? 'stopped' : 'finished' };
   }
 
@@ -63,8 +65,8 @@ export class DesignRunner {
   }
 
   /** @returns whether it is still the latest job when it ends. */
-  async #run(is: DesignJob['is']): Promise<boolean> {
-    const job = (this.#latest = { is, code: this.#code });
+  async #run(is: DesignJob['is'], options?: DesignSearchOptions): Promise<boolean> {
+    const job = (this.#latest = { is, code: this.#code, options });
     const grace = this.#running && setTimeout(this.#running.abort, graceMs);
     await this.#running?.ended;
     clearTimeout(grace);
@@ -96,7 +98,7 @@ export class DesignRunner {
     if (reply.is === 'written') {
       this.written = reply;
       this.mistake = undefined;
-    } else if (reply.is === 'search') this.search = { state: 'running', report: reply };
+    } else if (reply.is === 'search') this.search = { state: 'running', options: job.options ?? {}, report: reply };
     else if (this.search) this.search = { ...this.search, mistake: reply };
     else this.mistake = reply;
   }

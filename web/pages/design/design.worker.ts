@@ -18,8 +18,8 @@ const compiled = compileQuickJs();
 const open = async (): Promise<Sandbox> => openSandbox({ wasmModule: await compiled, guest }, 'design');
 let spare: Promise<Sandbox> | undefined;
 
-function search(design: Design, reply: (reply: DesignReply) => void): void {
-  const steps = searchDesign(design);
+function search(design: Design, options: DesignJob['options'], reply: (reply: DesignReply) => void): void {
+  const steps = searchDesign(design, options);
   let reportedMs = -Infinity;
   let step = steps.next();
   for (; !step.done; step = steps.next()) {
@@ -30,7 +30,7 @@ function search(design: Design, reply: (reply: DesignReply) => void): void {
   reply(searchReply(design, step.value));
 }
 
-onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, trace }, reply) => {
+onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, options, trace }, reply) => {
   const opening = spare ?? open();
   spare = undefined;
   const sandbox = await opening;
@@ -42,7 +42,7 @@ onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, trace }, reply) => 
     const design = loadDesign(sandbox, javascript);
     if (real) reply(real.realReply(design, trace));
     else if (is === 'draw') reply(writtenReply(design));
-    else search(design, reply);
+    else search(design, options, reply);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     reply({ is: 'mistake', message: error.message, line: error.line });

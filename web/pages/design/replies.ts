@@ -3,7 +3,11 @@ import type { CaseRun, Design, DesignDiagnostic, DesignRun } from '../../../core
 import { designSequence } from '../../../core/authoring/design/diagram/design-sequence.ts';
 import { type ColumnFields, rowFields, type RunOfCase } from '../../../core/authoring/design/diagram/row-fields.ts';
 import { logsOf } from '../../../core/authoring/design/logs-of.ts';
-import type { DesignCounterexample, DesignSearch } from '../../../core/authoring/design/search/search-design.ts';
+import type {
+  DesignCounterexample,
+  DesignSearch,
+  DesignSearchOptions,
+} from '../../../core/authoring/design/search/search-design.ts';
 import { excerptAtRow } from '../../../core/pictures/frame/sequence/excerpt.ts';
 import type { Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
@@ -11,6 +15,7 @@ import type { Trace } from '../../../core/trace/record.ts';
 export interface DesignJob {
   is: 'draw' | 'search';
   code: string;
+  options?: DesignSearchOptions | undefined;
   /** A real run of that code, which is drawn too. */
   trace?: Trace;
 }
@@ -35,9 +40,9 @@ export interface WrittenReply extends DrawnRuns, Pick<Design, 'findings' | 'warn
   claims: DesignRun['plan']['claims'];
 }
 
-export interface SearchReply extends Pick<DesignSearch, 'runs' | 'part' | 'summary'> {
+export interface SearchReply extends Pick<DesignSearch, 'runs' | 'part' | 'summary' | 'isCutShort'> {
   is: 'search';
-  found?: DrawnRuns & Pick<DesignCounterexample, 'heading' | 'message' | 'line' | 'lines'>;
+  found?: DrawnRuns & Pick<DesignCounterexample, 'heading' | 'message' | 'line' | 'lines' | 'notes' | 'assumed'>;
 }
 
 /** @param judged the design's real runs, if those are to be drawn. */
@@ -53,10 +58,11 @@ export function writtenReply(design: Design, judged: Design<CaseRun> = design): 
   };
 }
 
-export function searchReply(design: Design, { runs, part, summary, counterexample }: DesignSearch): SearchReply {
-  const progress: SearchReply = { is: 'search', runs, part, summary };
+export function searchReply(design: Design, search: DesignSearch): SearchReply {
+  const { runs, part, summary, isCutShort, counterexample } = search;
+  const progress: SearchReply = { is: 'search', runs, part, summary, isCutShort };
   if (!counterexample) return progress;
-  const { caseIndex, run, heading, message, line, lines } = counterexample;
+  const { caseIndex, run, heading, message, line, lines, notes, assumed } = counterexample;
   return {
     ...progress,
     found: {
@@ -66,6 +72,8 @@ export function searchReply(design: Design, { runs, part, summary, counterexampl
       message,
       line,
       lines,
+      notes,
+      assumed,
     },
   };
 }

@@ -33,7 +33,8 @@ export function verdictOf({ written, mistake, search }: RunnerState): PageVerdic
       heading: 'It breaks.',
       notes: [{ kind: 'harm', line: found.line, message: found.message }, ...notes],
     };
-  if (search.state === 'finished') return { mark: 'idle', heading: 'No counterexample found.', notes };
+  if (search.state === 'finished')
+    return { mark: 'idle', heading: `No ${search.options.another ? 'other ' : ''}counterexample found.`, notes };
   const wasSimplifying = search.report?.summary.length === 0;
   return {
     mark: 'waits',

@@ -187,5 +187,10 @@ function maySee({ subject }: Act, { mayWrite }: ComparedAct): boolean {
 }
 
 function conflict(a: ComparedAct, b: ComparedAct): boolean {
-  return sharesField(a, b) || (endsDifferently(a) && maySee(a, b)) || (endsDifferently(b) && maySee(b, a));
+  // A refused write that was refused anyway has lost nothing by coming earlier.
+  const isIdle = (act: ComparedAct): boolean => act.writes.length === 0 && !endsDifferently(act);
+  const isHarmless = (isIdle(a) && !endsDifferently(b)) || (isIdle(b) && !endsDifferently(a));
+  return (
+    (sharesField(a, b) && !isHarmless) || (endsDifferently(a) && maySee(a, b)) || (endsDifferently(b) && maySee(b, a))
+  );
 }
