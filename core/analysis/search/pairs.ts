@@ -3,7 +3,7 @@ import { UnsentMessage } from '../../simulator/sim/message-faults.ts';
 import type { Attempts, RunWithDecisions } from './attempts.ts';
 import { durationBetween, bySize, decisionsOf, type Candidate } from './candidates.ts';
 import { momentsIn, type SearchLimits } from './moments.ts';
-import { type Counterexample, interleaved, candidateAt, type SearchSteps } from './singles.ts';
+import { interleaved, candidateAt, type SearchSteps } from './singles.ts';
 
 /**
  * Adds a second fault to runs that a first one changed without harm. Yields after every run, and stops at the first harm.

@@ -31,6 +31,7 @@ export class Simplifier {
     // The budget may have ended the single disturbances before they got to one of these.
     if (isPair && !(yield* this.#takeFirst(singles)) && !(yield* this.#dropCrash(singles)))
       yield* this.#reseed(singles);
+    if (isPair) yield* this.#loseQuietly();
     yield* this.#shorten();
     if (this.best.starts.length === 1 && this.best.faults.length === 1) yield* this.#startEarlier();
     if (this.best.faults.length === 0) for (const index of this.best.starts.keys()) yield* this.#postponeLess(index);
@@ -76,6 +77,13 @@ export class Simplifier {
     yield* this.#takeFirst(
       singles.flatMap((single) => seeds.map((point) => withChange(single, { ...point, lastsMs: 0 }))),
     );
+  }
+
+  /** A lost message is easier to follow than a failed call, if the error doesn't matter. */
+  *#loseQuietly(): Generator<unknown, void> {
+    for (const [index, fault] of this.best.faults.entries())
+      if (fault.kind === 'fail')
+        yield* this.#takeFirst([{ ...this.best, faults: this.best.faults.with(index, { ...fault, kind: 'drop' }) }]);
   }
 
   #shorten(): Generator<unknown, void> {

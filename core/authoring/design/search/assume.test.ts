@@ -5,9 +5,9 @@ import { searchOf } from '../fixtures/search-of.ts';
 const nothingElse =
   'startAt: false, delay: false, drop: false, fail: false, pause: false, partition: false, kill: false';
 /** Keeps the searches short. Later keys win. */
-const only = (assumptions) => `\nassume({ ${nothingElse} });\nassume({ ${assumptions} });`;
-const linesOf = async (source) => (await searchOf(source)).counterexample?.lines.join(' ');
-const summaryOf = async (source) =>
+const only = (assumptions: string) => `\nassume({ ${nothingElse} });\nassume({ ${assumptions} });`;
+const linesOf = async (source: string) => (await searchOf(source)).counterexample?.lines.join(' ');
+const summaryOf = async (source: string) =>
   Object.fromEntries((await searchOf(source)).summary.map(({ topic, text }) => [topic, text]));
 
 /** Safe while the two arrive less than 5 s apart. */
@@ -65,7 +65,7 @@ test('the verdict repeats the assumptions, and says what breaks outside them', a
     'Outside these assumptions, it breaks if Bank’s reply to Shop’s “charge” is lost, so the call throws.',
   );
   const { counterexample } = await searchOf(`${retried} assume({ drop: false });`);
-  expect(counterexample.assumed).toEqual(['The design assumes that no message is lost.']);
+  expect(counterexample!.assumed).toEqual(['The design assumes that no message is lost.']);
 });
 
 describe('some faults count only when they are named', () => {
@@ -106,7 +106,7 @@ test('a claim that reads the true time isn’t judged while a clock is wrong', a
 });
 
 test('it changes no run', async () => {
-  const recordsOf = async (source) => (await designOf(source)).cases[0].asWritten.records.length;
+  const recordsOf = async (source: string) => (await designOf(source)).cases[0]!.asWritten.records.length;
   expect(await recordsOf(retried + only(''))).toBe(await recordsOf(retried));
 });
 

@@ -91,7 +91,6 @@ export function describeImplied(subjects: readonly CaseSubject[]): string {
   const isUnstated = (name: FaultName): boolean => subjects.some(({ designCase }) => !designCase.plan.assumed?.[name]);
   const unreachedMs = Math.min(...subjects.map((subject) => subject.unreachedMs));
   const assumptions = [
-    'a run has at most two disturbances',
     subjects.some(({ scope }) => scope.halt) ? 'every other fault ends' : 'every fault ends',
     unreachedMs < Infinity && `nothing outlasts a TTL or timeout of ${exactDuration(unreachedMs)}`,
     isUnstated('duplicate') && words.duplicate.never,

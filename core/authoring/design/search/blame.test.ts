@@ -3,9 +3,10 @@
 import { expect, test } from 'vitest';
 import { designOf } from '../fixtures/design-of.ts';
 import { searchOf } from '../fixtures/search-of.ts';
+import type { DesignCounterexample, DesignSearchOptions } from './search-design.ts';
 
-async function expectLines(source, lines, options) {
-  const { counterexample } = await searchOf(source, Infinity, options);
+async function expectLines(source: string, lines: RegExp, options?: DesignSearchOptions) {
+  const counterexample = (await searchOf(source, Infinity, options)).counterexample!;
   expect(counterexample.lines.join(' ')).toMatch(lines);
   const { findings } = await designOf([source, ...counterexample.lines].join('\n'));
   expect(findings.map(({ message }) => message)).toContain(counterexample.message);
@@ -64,7 +65,8 @@ const twoCauses = `
   claim.always('At most one leads.', () => !(ana.status && bo.status));`;
 
 test('another search finds the second cause of one claim', async () => {
-  const hasExpiry = ({ run }) => JSON.stringify(run.records.slice(0, run.claims[0].seq)).includes('"expired"');
+  const hasExpiry = ({ run }: DesignCounterexample) =>
+    JSON.stringify(run.records.slice(0, run.claims[0].seq)).includes('"expired"');
   expect(hasExpiry(await expectLines(twoCauses, /startAt/))).toBe(false);
   expect(hasExpiry(await expectLines(twoCauses, /delay/, { another: 1 }))).toBe(true);
 });
@@ -75,7 +77,7 @@ test('another search says so if there is no other cause', async () => {
   expect(summary[0].text).toMatch(/^No other kind of counterexample/);
 });
 
-const polling = (ttl) => `
+const polling = (ttl: string) => `
   const [ana, bo] = [participant('Ana'), participant('Bo')];
   const redis = store('Redis');
   at(0, bo, async () => { while (await redis.get('busy')) await sleep('10ms'); });

@@ -62,7 +62,7 @@ describe('the race', () => {
       'a cancellation that overtakes',
       `${cast} at(0, a, () => timeout('1s', () => c.set('room', 1)).catch(() => c.del('room')));`,
       delay('a', 'c', 1),
-      ['A’s “DEL room” now comes before A’s “SET room = 1”.'],
+      ['A’s “DEL room” now overtakes A’s “SET room = 1”.'],
     ],
     [
       'replies',

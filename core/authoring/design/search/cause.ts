@@ -59,6 +59,7 @@ function describeRace(plan: DesignPlan, { early, late, read, isOverlap }: Race):
   const second = full === first ? 'the one before' : full;
   if (isOverlap) return `${first} now arrives while ${nameIn(plan, late.at)} is still handling ${second}.`;
   if (full === first) return `${first} now overtakes ${second}.`;
+  if (!read && early.from === late.from && early.sentSeq > late.sentSeq) return `${first} now overtakes ${second}.`;
   return `${first} now comes ${read ? 'between' : 'before'} ${second}.`;
 }
 

@@ -83,8 +83,11 @@ function closestRaces(lifeline: readonly ComparedAct[], find: RaceFinder): Compa
 
 /** Both happen as written too, the other way round. One field may hold many locks or rows, so the same request is the likeliest rival. */
 const swapped: RaceFinder = (late, before) => {
+  // If a write that is new has come in between, that explains a different answer better than the swap does.
+  const newWrite = before.find((act) => !act.written && act.writes.length > 0 && maySee(late, act));
   const rivals = before.filter(
     (act) =>
+      (act.seq > (newWrite?.seq ?? -1) || endsDifferently(act)) &&
       (act.written?.seq ?? -1) > (late.written?.seq ?? Infinity) &&
       (act.kind === 'reply') === (late.kind === 'reply') &&
       conflict(act, late),

@@ -28,7 +28,8 @@ function limitOf(kind: ChangeKind, assumed: Assumptions): ChangeLimit | undefine
 }
 
 function scopeOf(limitFor: (kind: ChangeKind) => ChangeLimit | undefined): SearchScope {
-  return Object.fromEntries(changeKinds.map((kind) => [kind, limitFor(kind)]).filter(([, limit]) => limit));
+  const limits = changeKinds.map((kind) => [kind, limitFor(kind)] as const);
+  return Object.fromEntries(limits.filter(([, limit]) => limit));
 }
 
 /** What decides the verdict. */

@@ -87,10 +87,11 @@ function describeResult({ subjects, runs, known }: QuietSearch): string {
   const all = `${counted(runs, 'runs')}${cases.length > 1 ? ` of ${cases.length} cases` : ''}`;
   const counterexample = known > 0 ? 'other kind of counterexample' : 'counterexample';
   const unjudged = countUnjudged(subjects);
+  const caveat = 'This is no proof, and no run had more than two disturbances.';
   const result =
     unjudged > 0
-      ? `Couldn’t judge ${formatCount(unjudged)} of ${all}, and found no ${counterexample} in the rest. This is no proof.`
-      : `No ${counterexample} in ${all}. This is no proof.`;
+      ? `Couldn’t judge ${formatCount(unjudged)} of ${all}, and found no ${counterexample} in the rest. ${caveat}`
+      : `No ${counterexample} in ${all}. ${caveat}`;
   const unclaimed = cases.filter(({ plan }) => plan.claims.every(({ kind }) => kind === 'bug'));
   if (unclaimed.length === 0) return result;
   const where = unclaimed.length < cases.length ? ` in ${formatList(unclaimed.map(({ title }) => `“${title}”`))}` : '';
