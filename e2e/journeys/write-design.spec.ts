@@ -168,7 +168,7 @@ test('a search names the race, finds another, and repeats the assumptions', asyn
     `${bug}assume({ delay: false, drop: false, fail: false, pause: false, partition: false, kill: false });`,
   );
   await press(page, 'Break it');
-  await expect(verdict(page)).toContainText(/now comes .* The design assumes that no message is late/);
+  await expect(verdict(page)).toContainText(/now comes .*The design assumes that no message is late/);
   await press(page, 'Find another');
   await expect(verdict(page)).toContainText('No other counterexample found.');
 });

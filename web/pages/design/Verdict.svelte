@@ -52,15 +52,15 @@
     {#if verdict.hint}<p class="muted">{verdict.hint}</p>{/if}
     <Notes notes={verdict.notes} {online} />
     {#if !isSearching}
-      {#each [...(report?.found?.notes ?? []), ...(report?.found?.assumed ?? [])] as text (text)}
-        <p>{text}</p>
-      {/each}
       {#each report?.summary ?? [] as paragraph (paragraph)}
         <p>{paragraph.text}</p>
         {#if paragraph.lines}{@render offer(paragraph.lines)}{/if}
       {/each}
     {/if}
     {#if lines.length > 0}{@render offer(lines)}{/if}
+    {#each [...(report?.found?.notes ?? []), ...(report?.found?.assumed ?? [])] as text (text)}
+      <p>{text}</p>
+    {/each}
     {#if further}
       <button type="button" class="chip no-print" onclick={() => runner.startSearch(further.options)}>
         {further.label}

@@ -103,7 +103,8 @@ export function describeImplied(subjects: readonly CaseSubject[]): string {
 }
 
 function describeDurable(subjects: readonly CaseSubject[]): string {
-  const names = subjects.flatMap(({ designCase: { plan }, durableFields }) =>
+  const crashing = subjects.filter(({ scope }) => scope.kill);
+  const names = crashing.flatMap(({ designCase: { plan }, durableFields }) =>
     [...durableFields].flatMap(([who, fields]) => {
       const isStore = plan.columns.some(({ id, kind }) => id === who && kind === 'store');
       return (isStore ? ['keys'] : [...fields]).map((field) => `${nameIn(plan, who)}’s ${field}`);

@@ -29,6 +29,6 @@ test('a search that is cut short says what it left, and a longer one goes furthe
 });
 
 test('a second fault hits a call that only a long first one leads to', async () => {
-  const { counterexample } = await searchOf(searchFixture('release-before-stepping-down'));
+  const { counterexample } = await searchOf(searchFixture('release-before-stepping-down'), 1100);
   expect(counterexample!.heading).toMatch(/Ana is cut off .*, and Leases’s reply to Ana’s “DEL /);
 });
