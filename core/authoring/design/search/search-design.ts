@@ -1,3 +1,4 @@
+import { range } from '../../../collections/range.ts';
 import { sum } from '../../../collections/sum.ts';
 import type { Disturbance } from '../../../machines/program/design-protocol.ts';
 import type { Assumptions } from '../../../machines/program/assumptions.ts';
@@ -75,14 +76,10 @@ const outsideShare = 0.15;
  */
 export function* searchDesign(design: Design, options: DesignSearchOptions = {}): SearchSteps<DesignSearch> {
   const { another = 0, longer = 0 } = options;
+  const effort = range(longer).reduce((product) => product * longerFactor, 1);
   const known = design.cases.map(() => new KnownHarms());
   for (let round = 0; ; round++) {
-    const search = new DesignSearchRound(
-      design,
-      known,
-      longerFactor ** longer,
-      (part) => (round + part) / (another + 1),
-    );
+    const search = new DesignSearchRound(design, known, effort, (part) => (round + part) / (another + 1));
     const found = yield* search.steps();
     if (!found || round === another || found.broken.disturbances.length === 0) return search.result(found);
     known[found.caseIndex]!.add(found.broken);
