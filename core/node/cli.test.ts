@@ -33,6 +33,11 @@ test('a claim that fails is a 1', async () => {
   expect(stdout).toContain('"verdict":"broken"');
 });
 
+test('a slow disk on a client is accepted if the run ends before it', async () => {
+  const { exit, stderr } = await callZootrope('run', 'two-holders', '--decide', 'slowDisk:ana,100@900000');
+  expect([exit, stderr]).toEqual([0, '']);
+});
+
 test('lessons --json lists what there is to run', async () => {
   const { lessons } = JSON.parse((await callZootrope('lessons', '--json')).stdout) as { lessons: { id: string }[] };
   const lesson = lessons.find(({ id }) => id === 'timing-not-load');
@@ -88,6 +93,7 @@ describe('bad usage is a 2 and one line that says what would be right', () => {
     [['run', lock, '--bogus'], "Unknown option '--bogus'\n"],
     [['run', lock, '--seed', '-1'], "an option argument starting with a dash use '--seed=-XYZ'"],
     [['run', lock, '--decide', 'drop:1'], 'no message is sent at record 1 of this run'],
+    [['run', 'two-holders', '--decide', 'slowDisk:ana,100@1000'], 'ana is not a ZooKeeper server; the servers are'],
     [['lesons'], 'unknown command "lesons"; did you mean "lessons"?'],
     [['lessons', 'two-holder'], 'there is no lesson "two-holder"; did you mean "two-holders"?'],
     [['run', 'two-holders/corected'], 'did you mean "corrected"?'],
