@@ -18,14 +18,25 @@ import { machineOf, participantOf } from '../../../trace/participant-of.ts';
 import type { Trace, Typed } from '../../../trace/record.ts';
 import { directCallers, messageEnds, type Setup } from '../build/setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';
+import { eventsIn, type Script } from '../parse/script.ts';
 import { calledName, clientsIn } from './event-times.ts';
 import { nameInSentence } from './wording.ts';
 
 /** @returns why a fault that begins at `fromMs` hits nothing, as a clause; undefined if it hits. */
-export function whyMissed(fault: FaultSentence, fromMs: number, run: RunView, setup: Setup): string | undefined {
+export function whyMissed(
+  fault: FaultSentence,
+  fromMs: number,
+  script: Script,
+  run: RunView,
+  setup: Setup,
+): string | undefined {
   const { type, targets, forMs } = fault;
   if (forMs === 0 && (type === 'pause' || type === 'partition' || type === 'delay')) return 'it lasts no time';
-  const ifDone = () => whyOnlyHeartbeats(targets, fromMs, run, setup);
+  const activityOf = (who: string) => activeTimes(who, asksAboutSession(who, script, setup), run, setup);
+  const whyIdle = (who: string, span: Interval) => whyInactive(who, activityOf(who), span, run, setup);
+  // A client that is done may stay connected, and send only heartbeats.
+  const client = setup.holds === undefined ? undefined : targets.find((name) => setup.names.includes(name));
+  const ifDone = () => (client === undefined ? undefined : whyIdle(client, { fromMs, toMs: Infinity }));
   if (type === 'drop' || type === 'delay') return whyNoMessage(fault, fromMs, run, setup) ?? ifDone();
   if (type === 'loseReply' || type === 'loseRequest') return whyNothingLost(fault, fromMs, run) ?? ifDone();
   if (type === 'kill' && run.trace.header.ownCode?.unseenOutagesMs?.includes(fromMs)) return undefined;
@@ -34,7 +45,8 @@ export function whyMissed(fault: FaultSentence, fromMs: number, run: RunView, se
   const reasons = targets.map((who) => {
     if (type === 'hang') return whyNoHang(who, span, run, setup);
     if (who === calledName(setup)) return whyNoCall(span, type === 'kill', run, setup);
-    return setup.names.includes(who) ? whyInactive(who, span, run, setup) : whyAllInactive(span, run, setup);
+    if (!setup.names.includes(who)) return whyAllInactive(clientsIn(setup).flatMap(activityOf), span, setup);
+    return type === 'expire' && leavesSessionOpen(who, activityOf(who), fromMs, run) ? undefined : whyIdle(who, span);
   });
   return reasons.includes(undefined) ? undefined : reasons[0];
 }
@@ -104,12 +116,6 @@ function whyNothingLost({ type }: FaultSentence, fromMs: number, { trace }: RunV
   return `no ${type === 'loseReply' ? 'reply' : 'request'} is sent from then on`;
 }
 
-/** A client that is done may stay connected. */
-function whyOnlyHeartbeats(ends: readonly string[], fromMs: number, run: RunView, setup: Setup): string | undefined {
-  const who = setup.holds === undefined ? undefined : ends.find((name) => setup.names.includes(name));
-  return who === undefined ? undefined : whyInactive(who, { fromMs, toMs: Infinity }, run, setup);
-}
-
 function whyNoHang(who: string, span: Interval, run: RunView, setup: Setup): string | undefined {
   const hangs = stepsOf(run.trace).some(
     (step) =>
@@ -159,8 +165,25 @@ function isMessage(record: Trace['records'][number], isOwn: (address: string) =>
   return (record.kind === 'arrive' || record.kind === 'lost') && isOwn(record.actor);
 }
 
-function whyInactive(who: string, span: Interval, run: RunView, setup: Setup): string | undefined {
-  const active = activeTimes(who, run, setup);
+/** Whether a participant was killed while active, and ZooKeeper still has its session at `atMs`. */
+function leavesSessionOpen(who: string, active: readonly Interval[], atMs: number, run: RunView): boolean {
+  const { lastMs } = around(active, instant({ atMs }));
+  if (lastMs === undefined || !isKilledAt(who, lastMs, run)) return false;
+  const expiry = expiriesOf(run.trace).find(({ who: owner, record }) => owner === who && record.atMs >= lastMs);
+  return expiry !== undefined && expiry.record.atMs >= atMs;
+}
+
+function isKilledAt(who: string, atMs: number, { trace }: RunView): boolean {
+  return faultRecordsOf(trace).some((fault) => fault.atMs === atMs && killed(fault) === who);
+}
+
+function whyInactive(
+  who: string,
+  active: readonly Interval[],
+  span: Interval,
+  run: RunView,
+  setup: Setup,
+): string | undefined {
   if (active.some((interval) => overlaps(interval, span))) return undefined;
   const { lastMs, nextMs } = around(active, span);
   // A client connects before it starts, and one whose session is gone by then starts differently.
@@ -168,7 +191,7 @@ function whyInactive(who: string, span: Interval, run: RunView, setup: Setup): s
     owner === who && span.fromMs <= record.atMs && record.atMs <= (nextMs ?? -1);
   if (lastMs === undefined && expiriesOf(run.trace).some(isExpiry)) return undefined;
   const name = nameInSentence(who, setup);
-  if (lastMs !== undefined && faultRecordsOf(run.trace).some((fault) => fault.atMs === lastMs && killed(fault) === who))
+  if (lastMs !== undefined && isKilledAt(who, lastMs, run))
     return `${name} has been dead since ${setup.naming.instant(lastMs)}`;
   if (nextMs === undefined && lastMs !== undefined) return `${name} is done at ${setup.naming.instant(lastMs)}`;
   if (nextMs !== undefined && lastMs === undefined) return `${name} starts only at ${setup.naming.instant(nextMs)}`;
@@ -176,8 +199,7 @@ function whyInactive(who: string, span: Interval, run: RunView, setup: Setup): s
 }
 
 /** A fault of a server hits if any client is active. */
-function whyAllInactive(span: Interval, run: RunView, setup: Setup): string | undefined {
-  const active = clientsIn(setup).flatMap((who) => activeTimes(who, run, setup));
+function whyAllInactive(active: readonly Interval[], span: Interval, setup: Setup): string | undefined {
   if (active.some((interval) => overlaps(interval, span))) return undefined;
   const { lastMs, nextMs } = around(active, span);
   if (nextMs !== undefined) return `nobody needs the server until ${setup.naming.instant(nextMs)}`;
@@ -196,8 +218,18 @@ function around(intervals: readonly Interval[], span: Interval): { lastMs?: numb
 
 const restingMarks: readonly StateMark[] = ['idle', 'done', 'lost'];
 
-/** When any of a participant's machines is neither idle nor finished. An open session alone doesn't count. */
-function activeTimes(who: string, { trace, words }: RunView, setup: Setup): Interval[] {
+/** Whether an expectation or a fault's trigger is about the expiry of a participant's session. */
+function asksAboutSession(who: string, { expects, faults }: Script, { names }: Setup): boolean {
+  return [...expects, ...faults]
+    .flatMap(eventsIn)
+    .some((event) => event.does === 'expire' && (event.who === who || !names.includes(event.who)));
+}
+
+/**
+ * When any of a participant's machines is neither idle nor finished.
+ * @param countsSession whether an open session alone counts. Otherwise a fault of an idle session would earn an all-clear for the work.
+ */
+function activeTimes(who: string, countsSession: boolean, { trace, words }: RunView, setup: Setup): Interval[] {
   const times: Interval[] = [];
   const open = new Map<string, Interval>();
   const close = (actor: string, atMs: number) => {
@@ -208,7 +240,8 @@ function activeTimes(who: string, { trace, words }: RunView, setup: Setup): Inte
   for (const record of trace.records) {
     const { actor, atMs } = record;
     if (killed(record) === who) for (const address of open.keys()) close(address, atMs);
-    if (record.kind !== 'step' || participantOf(actor) !== who || machineOf(actor) === 'session') continue;
+    if (record.kind !== 'step' || participantOf(actor) !== who) continue;
+    if (machineOf(actor) === 'session' && !countsSession) continue;
     if (restingMarks.includes(wordsFor(words, actor, record.to).mark)) close(actor, atMs);
     else if (!open.has(actor)) times.push(open.set(actor, { fromMs: atMs, toMs: Infinity }).get(actor)!);
   }

@@ -6,6 +6,7 @@ import { verdictOf } from './verdict.ts';
 const play = (lines: string) => run(lines.replaceAll(' | ', '\n'), { draws: false });
 
 const lock = 'ana and bo take /lock, work 4.5 s, write the report';
+const stays = 'ana takes /lock, works 1 s, stays connected';
 const pays = 'shop pays the bank, gives up after 2 s, tries 3 times';
 
 test.each([
@@ -24,6 +25,10 @@ test.each([
   [`${lock} | 6 s: drop the next message from ana to the report`, 'Ana sends no message to the report'],
   ['20 s: bo takes /lock, works 2 s | 3 s: pause bo for 2 s', 'Bo starts only at 20 s'],
   ['ana and bo stand for leader | 3 s: kill ana | 9 s: pause ana for 2 s', 'Ana has been dead since 3 s'],
+  [`${lock} | 2 s: kill ana | 20 s: expire ana | expect no late write`, 'Ana has been dead since 2 s'],
+  [`${stays} | 3 s: pause ana for 20 s | expect ana is done`, 'Ana is done at 1.3 s'],
+  ['ana takes /lock, works 1 s | 3 s: pause ana for 2 s | expect ana never expires', 'Ana is done at'],
+  [`${stays} | bo takes /lock, works 9 s | 3 s: pause ana for 2 s | expect bo never expires`, 'Ana is done at'],
   [`${pays} | 5 s: pause the bank for 5 s | expect 1 charge`, 'the last call to the bank is over'],
   [`${pays} | 5 s: lose a reply to shop | expect 1 charge`, 'no reply is sent from then on'],
   ['app calls db | expect no failed call after 5 s', 'no call is made'],
@@ -43,7 +48,20 @@ test.each([
   `${lock} | 30 s: kill ana for 2 s | expect 3 writes`,
   'app calls db | db takes 5 s | 2 s: pause db for 1 s | expect no failed call',
   `${pays} | kill the bank for 1 s | expect 1 charge`,
+  `${stays} | 3 s: pause ana for 2 s | expect ana never expires`,
+  `${stays} | 3 s: kill server-1 for 2 s | expect nobody expires`,
+  `${stays} | 3 s: drop the next message from ana to server-1 | expect ana never expires`,
 ])('a fault that is survived has been tested: %s', (text) => {
+  const played = play(text);
+  expect([verdictOf(played)?.lead, coverageOf(played).untested]).toEqual(['True.', []]);
+});
+
+test.each([
+  `${stays} | 3 s: pause ana for 20 s | expect ana expires`,
+  `${stays} | bo takes /lock, works 30 s | 3 s: kill ana | when ana expires: pause bo for 1 s | expect bo is done`,
+  `${lock} | 2 s: kill ana | 3 s: expire ana | expect bo holds the lock before 5 s`,
+  `${lock} | 3 servers | 2 s: kill ana | 3 s: expire ana | expect bo holds the lock before 5 s`,
+])('a fault that ends a session on which the text depends has hit: %s', (text) => {
   const played = play(text);
   expect([verdictOf(played)?.lead, coverageOf(played).untested]).toEqual(['True.', []]);
 });

@@ -114,7 +114,8 @@ function describeCut({ atMs, busy, faults, limit }: CutShort, setup: Setup): str
   return faults.length > 0 ? `${ends}, before every fault has had its effect.` : `${ends}, ${limits[limit]}.`;
 }
 
-function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunView, setup: Setup): MissedFault[] {
+function missedFaults(played: JudgedScript, run: RunView, setup: Setup): MissedFault[] {
+  const { script, injected = [], idle = [], cut } = played;
   const neverCome = idle.flatMap(({ line, when }): MissedFault[] => {
     if (!('after' in when)) return [];
     const hasHappened = timesOf(when.after, run, setup).length > 0;
@@ -124,7 +125,7 @@ function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunV
   });
   const hitNothing = injected.flatMap(({ scheduled: { line }, fault, fromMs }): MissedFault[] => {
     // Nothing is known of what follows the cut.
-    const why = cut && fromMs >= cut.atMs ? undefined : whyMissed(fault, fromMs, run, setup);
+    const why = cut && fromMs >= cut.atMs ? undefined : whyMissed(fault, fromMs, script, run, setup);
     return why === undefined ? [] : [hitsNothing(line, fromMs, why, run)];
   });
   return [...neverCome, ...hitNothing];
