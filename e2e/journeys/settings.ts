@@ -59,6 +59,8 @@ export function firefoxProject(): Project {
           'layout.frame_rate': 20,
           'dom.ipc.processPrelaunch.enabled': false,
           'browser.newtab.preload': false,
+          // Playwright loses track of a page that returns from the back-forward cache. It turns Chromium's off too.
+          'browser.sessionhistory.max_total_viewers': 0,
         },
       },
     },
