@@ -33,5 +33,5 @@ export interface SearchedPage {
   sections: SearchedSection[];
 }
 
-/** `words` are those of its text that `lead`, its first sentence, doesn't have. */
-export type SearchedSection = [id: string, heading: string, lead: string, words: string];
+/** `words` are those of its text that `lead`, its first sentence, doesn't have. `members` are the options that its signature declares. */
+export type SearchedSection = [id: string, heading: string, lead: string, words: string, ...members: string[]];

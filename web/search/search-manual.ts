@@ -14,6 +14,7 @@ interface Section {
   within: string;
   lead: string;
   words: string;
+  members: readonly string[];
   kind: SearchedPage['kind'];
   entry: SearchEntry;
 }
@@ -67,7 +68,7 @@ export function createManualSearch(pages: readonly SearchedPage[]): ManualSearch
 
 function sectionsOf({ href, topic, keywords, kind, sections }: SearchedPage): Omit<Section, 'id'>[] {
   const title = sections[0]?.[1] ?? topic;
-  return sections.map(([id, heading, lead, words]) => {
+  return sections.map(([id, heading, lead, words, ...members]) => {
     const place = id ? title : topic === title ? 'Manual' : topic;
     const entry: SearchEntry = {
       kind: 'guide',
@@ -79,7 +80,8 @@ function sectionsOf({ href, topic, keywords, kind, sections }: SearchedPage): Om
       text: '',
     };
     const weight = weights[kind] * (id ? 1 : pageBoost);
-    return { heading, keywords: id ? '' : keywords, within: `${title} ${topic}`, lead, words, kind, weight, entry };
+    const within = `${title} ${topic}`;
+    return { heading, keywords: id ? '' : keywords, within, lead, words, members, kind, weight, entry };
   });
 }
 
@@ -92,16 +94,22 @@ function isTitled({ match, queryTerms }: SearchResult): boolean {
   return fields.flat().some(isOwn) && fields.every((found) => found.some(isOwn) || found.includes('within'));
 }
 
-/** @returns the sections whose name or keyword is the query, then the names that it ends (`kill` of `fault.kill`) or begins. */
+/**
+ * @returns the sections whose name or keyword is the query. Then the names that it ends (`kill` of `fault.kill`), the signatures that
+ * have it as an option (types before functions), and the names that it begins.
+ */
 function sectionsNamed(query: string, sections: readonly Section[]): Section[] {
   const name = query.replace(/^npx |`|\(\)$/g, '');
   const lower = name.toLowerCase();
   const reference = sections.filter(({ kind }) => kind === 'reference');
+  const declaring = reference.filter(({ members }) => members.includes(name));
   return [
     ...reference.filter(({ heading }) => heading === name),
     ...reference.filter(({ heading }) => heading.toLowerCase() === lower),
     ...sections.filter(({ keywords }) => keywords !== '' && keywords.toLowerCase().split(/,\s*/).includes(lower)),
     ...reference.filter(({ heading }) => heading.endsWith(`.${name}`) || heading === `zootrope ${name}`),
+    ...declaring.filter(({ heading }) => /^\p{Lu}/u.test(heading)),
+    ...declaring,
     ...reference.filter(({ heading }) => codeLike.test(query) && heading.startsWith(name)),
   ];
 }

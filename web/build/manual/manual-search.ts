@@ -1,4 +1,4 @@
-import type { MarkedToken } from 'marked';
+import type { MarkedToken, Tokens } from 'marked';
 import { flagsIn, isMeaningful, wordsIn } from '../../search/words.ts';
 import type { SearchedPage, SearchedSection, SearchEntry } from '../search-entry.ts';
 import { inReadingOrder, type ManualPage, manualPages, partsOf } from './contents.ts';
@@ -17,6 +17,7 @@ const keywords: Readonly<Record<string, string>> = {
   'manual-your-design-checking-a-fix':
     'is my fix good, is my fix correct, check or verify or prove a fix, does my patch work',
   'manual-testing': 'test my lock code, integration test, fake ZooKeeper, mock ZooKeeper, fault injection, chaos, CI',
+  'manual-testing-faults': 'freeze my service in a test',
   'manual-testing-calls': `test my retry code, unit test, mock server, fake timers, fault injection, axios, fetch, undici, HTTP client, SDK,
     request hangs, response body stalls, stream cut, socket hang up, connection reset or refused, Retry-After header`,
 };
@@ -86,14 +87,22 @@ function sectionsOf({ markdown, title }: ManualPage): SearchedSection[] {
     const words = new Set(body.flatMap(searchedWords));
     for (const word of wordsIn(lead)) words.delete(word);
     const [id, name] = index === 0 ? ['', title] : [ids.get(heading)!, plainText(heading)];
-    return [id, name, lead, [...words].sort().join(' ')];
+    return [id, name, lead, [...words].sort().join(' '), ...new Set(body.flatMap(declaredMembers))];
   });
+}
+
+const isSignature = ({ lang = '' }: Tokens.Code): boolean => /^ts (signature|outline)/.test(lang);
+
+/** Only names in camel case, since a query such as `path` is more likely a word. */
+function declaredMembers(token: MarkedToken): string[] {
+  if (token.type !== 'code' || !isSignature(token)) return [];
+  return token.text.match(/(?<=^ +(?:readonly )?)[a-z]+[A-Z]\w*(?=\??:)/gm) ?? [];
 }
 
 /** Examples use many names that their section isn't about. Signatures have the options, and consoles the messages. */
 function searchedWords(token: MarkedToken): string[] {
   const isProse = token.type === 'codespan' || (token.type === 'text' && !token.tokens);
-  const isTelling = token.type === 'code' && /^console|^ts (signature|outline)/.test(token.lang ?? '');
+  const isTelling = token.type === 'code' && (isSignature(token) || /^console/.test(token.lang ?? ''));
   return isProse || isTelling ? [...wordsIn(token.text).filter(isMeaningful), ...flagsIn(token.text)] : [];
 }
 
