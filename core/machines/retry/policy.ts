@@ -5,7 +5,7 @@ export interface RetryPolicy {
   /** Including the first, so 1 means no retry. May be Infinity. Libraries differ in what they count, hence the name. */
   totalCalls: number;
   backoff: Backoff;
-  /** The timeout of each attempt, which may still have taken effect. No limit if absent. */
+  /** The timeout of each attempt, which may still have taken effect. If absent: 10 s in a wrapper, no limit in the machine. */
   tryTimeoutMs?: number;
   /** For all attempts and waits together. The caller's deadline applies if it is sooner. */
   deadlineMs?: number;
