@@ -144,6 +144,9 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   const [sinceMs] = box.condition[indexAt(box.condition, scene.now)]!;
   // One that is down from the start hasn't died.
   if (condition === 'dead' && sinceMs === 0) return;
+  // On a phone, the tag would lie in the way of the next card's messages. The status and the flat cardiogram say the same.
+  if (condition === 'dead' && hasPulse && status && scene.plan.width < phoneWidth && hasCaptionAbove(scene, frame))
+    return;
   const hungMs = scene.now.atMs - sinceMs;
   const isTimed = condition === 'hung' && hasPulse && scene.plan.width >= phoneWidth && hungMs >= 1000;
   const words = isTimed && !hasCaptionAbove(scene, frame) ? `hung for ${Math.floor(hungMs / 1000)} s` : condition;
