@@ -64,6 +64,7 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
   let folder = '';
   let one: Ensemble;
   let three: Ensemble;
+  let robustTexts: string[];
   let count = 0;
   let lastStart: Promise<unknown> = Promise.resolve();
 
@@ -71,6 +72,11 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
     hosts: string;
     zk: ZooKeeper;
   }
+
+  // This blocks the thread for longer than a session lasts, so it comes before any is opened.
+  beforeAll(() => {
+    robustTexts = sampleOf(manualTexts().filter(hitsOnlyClients), 12).filter(isRobust);
+  }, 900_000);
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
@@ -150,9 +156,8 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
   }
 
   test('those of the manual give the simulation’s verdict, and never another when they are cut short', async () => {
-    const texts = sampleOf(manualTexts().filter(hitsOnlyClients), 12).filter(isRobust);
-    expect(texts.length).toBeGreaterThan(8);
-    for (const { trace, expect: answers } of await Promise.all(texts.map((text) => expectAgreement(text)))) {
+    expect(robustTexts.length).toBeGreaterThan(8);
+    for (const { trace, expect: answers } of await Promise.all(robustTexts.map((text) => expectAgreement(text)))) {
       for (let tenths = 1; tenths < 10; tenths++) {
         const records = trace.records.slice(0, (trace.records.length * tenths) / 10);
         const { judged } = judgeRealRun({ ...trace, records }, { draws: false });
