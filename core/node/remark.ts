@@ -1,4 +1,4 @@
-import { fenceFigure, type FenceOptions } from './docs/fence-figure.ts';
+import { fenceFigure, warnIfSkipped, type FenceOptions } from './docs/fence-figure.ts';
 import { fenceKind } from './docs/fences.ts';
 import { pictureAfter } from './docs/picture-node.ts';
 import { stepperUrl } from './docs/steps.ts';
@@ -22,18 +22,25 @@ export default function zootrope(options?: FenceOptions) {
     // Docusaurus names its compiler. Its pages are modules, and React before 19 doesn't run a script element that it renders.
     const isBundled = 'compilerName' in data;
     removePictures(tree as Node);
-    const fences = fencesUnder(tree as Node);
+    const blocks = codeUnder(tree as Node);
+    const fences = blocks.filter(isFence);
+    for (const block of blocks.filter((node) => !fences.includes(node)))
+      warnIfSkipped(infoOf(block), block.value ?? '', locationOf(block, path));
     for (const fence of fences) draw(fence, path, options, !isBundled);
     if (isBundled && fences.length > 0 && options?.steps !== false) (tree as Node).children?.push(stepperImport());
   };
 }
 
-const kindOf = ({ lang, meta, value = '' }: Node) => fenceKind(`${lang} ${meta}`, value);
+const infoOf = ({ lang, meta }: Node): string => `${lang} ${meta}`;
+
+const kindOf = (node: Node) => fenceKind(infoOf(node), node.value ?? '');
+
+const locationOf = ({ position }: Node, file: string) => ({ file, firstLine: (position?.start.line ?? 0) + 1 });
 
 const isFence = (node: Node): boolean => node.type === 'code' && kindOf(node) !== undefined;
 
-function fencesUnder(node: Node): Node[] {
-  return isFence(node) ? [node] : (node.children ?? []).flatMap(fencesUnder);
+function codeUnder(node: Node): Node[] {
+  return node.type === 'code' ? [node] : (node.children ?? []).flatMap(codeUnder);
 }
 
 /** @param above the pictures that were found among the node's siblings. */
@@ -54,7 +61,7 @@ function stepperImport(): Node {
 }
 
 function draw(node: Node, file: string, options: FenceOptions | undefined, withScript: boolean): void {
-  const at = { file, firstLine: (node.position?.start.line ?? 0) + 1, kind: kindOf(node) };
+  const at = { ...locationOf(node, file), kind: kindOf(node) };
   const { tagName, properties, children } = fenceFigure(node.value ?? '', at, options, withScript);
   // MDX doesn't accept raw HTML, so the figure is passed as elements.
   node.type = 'zootrope';

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { fenceMarkup, type FenceOptions } from './docs/fence-figure.ts';
+import { fenceMarkup, warnIfSkipped, type FenceOptions } from './docs/fence-figure.ts';
 import { fenceKind } from './docs/fences.ts';
 import { pictureAfter, type MarkdownNode } from './docs/picture-node.ts';
 
@@ -29,11 +29,13 @@ export default function zootrope(options?: FenceOptions) {
     code(node: Code, context: Context): { rawHtml: string } | undefined {
       const { lang, meta, value, position } = node;
       const { fileURL } = context;
-      const kind = fenceKind(`${lang} ${meta}`, value);
-      if (!kind) return undefined;
-      removePicture(node, context);
+      const info = `${lang} ${meta}`;
+      const kind = fenceKind(info, value);
       const file = fileURL ? fileURLToPath(fileURL) : 'page';
-      return { rawHtml: fenceMarkup(value, { file, firstLine: (position?.start.line ?? 0) + 1, kind }, options) };
+      const firstLine = (position?.start.line ?? 0) + 1;
+      if (!kind) return void warnIfSkipped(info, value, { file, firstLine });
+      removePicture(node, context);
+      return { rawHtml: fenceMarkup(value, { file, firstLine, kind }, options) };
     },
   };
 }

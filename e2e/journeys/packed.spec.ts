@@ -94,7 +94,7 @@ if (Object.keys(globalThis).join() !== before) throw new Error('it left somethin
 test('the package brings the command line, the client, the site and its manual', async () => {
   const folder = installed();
   const modules = join(folder, 'node_modules');
-  link(folder, 'valibot', 'xstate', 'acorn', 'acorn-walk', 'quickjs-emscripten-core', '@jitl');
+  link(folder, 'valibot', 'xstate', 'acorn', 'acorn-loose', 'acorn-walk', 'quickjs-emscripten-core', '@jitl');
   const place = join(modules, 'zootrope');
   const { bin } = JSON.parse(readFileSync(join(place, 'package.json'), 'utf8')) as { bin: { zootrope: string } };
   const node = (...args: string[]) => execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });

@@ -8,7 +8,7 @@
 
 import type { AnyNode, Node, ObjectExpression, Program } from 'acorn';
 import { full, fullAncestor } from 'acorn-walk';
-import { namesOf } from './design-wraps.ts';
+import { declaredIn, namesOf } from './declarations.ts';
 import type { Wrap } from './wrap.ts';
 
 interface AccessorCopies {
@@ -55,29 +55,8 @@ function copyableAccessors({ properties }: ObjectExpression): Node[] {
 
 /** The variables that a node declares for the code inside it. A factory sees the top level's functions by itself. */
 function variablesOf(node: AnyNode): string[] {
-  switch (node.type) {
-    case 'Program':
-      return node.body
-        .flatMap((each) => (each.type === 'VariableDeclaration' ? each.declarations : []))
-        .flatMap(({ id, init }) => (/Function|Class/.test(init?.type ?? '') ? [] : namesOf(id)));
-    case 'BlockStatement':
-    case 'StaticBlock':
-      return node.body.flatMap(declaredBy);
-    case 'SwitchStatement':
-      return node.cases.flatMap(({ consequent }) => consequent.flatMap(declaredBy));
-    case 'ForStatement':
-      return node.init ? declaredBy(node.init) : [];
-    case 'ForInStatement':
-    case 'ForOfStatement':
-      return declaredBy(node.left);
-    case 'CatchClause':
-      return namesOf(node.param ?? null);
-    default:
-      return 'params' in node ? node.params.flatMap(namesOf) : [];
-  }
-}
-
-function declaredBy(node: AnyNode): string[] {
-  if (node.type === 'VariableDeclaration') return node.declarations.flatMap(({ id }) => namesOf(id));
-  return node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration' ? namesOf(node.id) : [];
+  if (node.type !== 'Program') return declaredIn(node);
+  return node.body
+    .flatMap((each) => (each.type === 'VariableDeclaration' ? each.declarations : []))
+    .flatMap(({ id, init }) => (/Function|Class/.test(init?.type ?? '') ? [] : namesOf(id)));
 }

@@ -13,6 +13,7 @@
 import type { AnyNode, MemberExpression, Node, Pattern, Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { editDistance } from '../../text/did-you-mean.ts';
+import { namesOf } from './declarations.ts';
 import { ProgramError } from './program-error.ts';
 import { isClaim, propertyName, sourceNames, textOf, wordsIn, type SourceNames } from './source-names.ts';
 import { lineOf, type Wrap } from './wrap.ts';
@@ -142,23 +143,6 @@ function variableMarkers(patterns: readonly Pattern[], isConstant: boolean): str
       namesOf(pattern).map((name) => `$$.variable(${lineOf(pattern)},'${name}',${isConstant},()=>${name})`),
     )
     .join();
-}
-
-export function namesOf(pattern: Pattern | null): string[] {
-  switch (pattern?.type) {
-    case 'Identifier':
-      return [pattern.name];
-    case 'ArrayPattern':
-      return pattern.elements.flatMap(namesOf);
-    case 'ObjectPattern':
-      return pattern.properties.flatMap((each) => namesOf(each.type === 'Property' ? each.value : each));
-    case 'AssignmentPattern':
-      return namesOf(pattern.left);
-    case 'RestElement':
-      return namesOf(pattern.argument);
-    default:
-      return [];
-  }
 }
 
 function memberWraps(node: MemberExpression, names: SourceNames): Wrap[] {

@@ -1,5 +1,5 @@
 import MarkdownIt from 'markdown-it';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { lastSeat, soldTwice } from '../fixtures/last-seat.ts';
 import markdownIt from '../markdown-it.ts';
 import remark from '../remark.ts';
@@ -16,6 +16,7 @@ const nodeOf = (value: string, meta: string) => ({
   position: { start: { line: 3 } },
 });
 const options = { strict: true };
+const onlySkipped = { fences: [], skipped: [{ line: 2, isFigure: false }], warnings: [] };
 const ana = "participant('Ana');";
 
 const tools: Record<string, (code: string, meta: string) => string> = {
@@ -29,6 +30,13 @@ const tools: Record<string, (code: string, meta: string) => string> = {
   'the command': (code, meta) => drawnPage(pageOf(code, meta), 'page', options),
 };
 
+function warningsOf(act: () => void): string {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  act();
+  return write.mock.calls.map(([text]) => text).join('');
+}
+
 describe.each(Object.entries(tools))('%s', (_name, render) => {
   test('draws a design with steps, and leaves other scripts alone', () => {
     expect(render(lastSeat, 'zootrope')).toContain('data-zootrope');
@@ -39,9 +47,15 @@ describe.each(Object.entries(tools))('%s', (_name, render) => {
     "import { connect } from 'zootrope/client';\nconst zk = await connect(hosts);",
     "import { store } from './db.js';\nstore(rows.at(0));",
     'md.use(zootrope);',
-  ])('leaves ordinary code under the title “zootrope” alone: %j', (code) => {
-    expect(render(code, 'zootrope')).not.toContain('figure');
-    expect(scanFences(`~~~ts zootrope\n${code}\n~~~`, 'markdown')).toEqual({ fences: [], warnings: [] });
+  ])('leaves ordinary code under the title “zootrope” alone, and says so: %j', (code) => {
+    const warnings = warningsOf(() => expect(render(code, 'zootrope')).not.toContain('figure'));
+    expect(warnings).toMatch(/^page:3: warning: This fence is skipped, .*title="zootrope"\.\n$/);
+    expect(scanFences(`~~~ts zootrope\n${code}\n~~~`, 'markdown')).toMatchObject(onlySkipped);
+  });
+
+  test('warns of sentences in a code fence, and of no other script', () => {
+    const warnings = warningsOf(() => ['zootrope', 'title="zootrope"'].map((meta) => render('ana takes /lock', meta)));
+    expect(warnings).toMatch(/^page:3: warning: This fence holds sentences.*\n$/);
   });
 
   test('fails at the page’s line of a false claim', () => {
@@ -84,7 +98,36 @@ test.each([
   "function participant(name: string) {}\nparticipant('Ana');",
   'claim(ticket);',
 ])('ordinary TypeScript stays a code sample, although it has our names: %j', (code) => {
-  expect(scanFences(`~~~ts zootrope\n${code}\n~~~`, 'markdown')).toEqual({ fences: [], warnings: [] });
+  expect(scanFences(`~~~ts zootrope\n${code}\n~~~`, 'markdown')).toMatchObject(onlySkipped);
+});
+
+/** No name is followed by a string, and `at` doesn't begin a line. */
+const indirect = "const [a] = ['A'].map((name) => participant(name));\nfor (const time of [0]) at(time, a, () => {});";
+
+describe.each(['js', 'ts'])('a design in a %s fence is found by its code', (language) => {
+  test.each([
+    ['a method called require', 'const guard = { require(role) {} };\nguard.require(1);'],
+    ['a function called require', 'function require(role) {}\nrequire(1);'],
+    ['a comment that reads like an import', '/* Both jobs\n   import at from "the file". */'],
+    ['a string that reads like an export', 'const text = `\nexport the report`;'],
+    ['local variables with our names', 'function log(at, participant) {\nconst store = at;\n}'],
+    ['a caption', 'caption: It’s an "import", isn\'t it'],
+    ['a syntax error', 'const broken = {;'],
+    ['types', 'interface Till { sold: number }\nconst tills: Map<string, Till> = new Map();'],
+  ])('beside %s', (_, code) => {
+    const { fences, skipped } = scanFences(`~~~${language} zootrope\n${code}\n${indirect}\n~~~`, 'markdown');
+    expect({ fences, skipped }).toMatchObject({ fences: [{ isDesign: true }], skipped: [] });
+  });
+
+  test.each([
+    "// participant('Ana') and at(0, …) are for designs.\nconnect();",
+    'const help = "store(\'KV\')";',
+    "const { at, store } = require('./db.js');\nat(0, () => store('key'));",
+    '',
+    '('.repeat(30_000),
+  ])('and other code is skipped (%#)', (code) => {
+    expect(scanFences(`~~~${language} zootrope\n${code}\n~~~`, 'markdown')).toMatchObject(onlySkipped);
+  });
 });
 
 test('a fence with the wrong name is told the right one', () => {

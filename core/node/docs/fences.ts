@@ -1,6 +1,6 @@
-import { resemblesDesign } from '../../embedding/fence/design-spec.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
 import type { Block } from './block-scanner.ts';
+import { holdsDesign, whySkipped, type SkipReason } from './code-fence.ts';
 import { bodyOf, scanBlocks, scanStandardBlocks, type PageSyntax } from './markdown.ts';
 import { countLineBreaks } from '../../text/line-breaks.ts';
 
@@ -8,33 +8,14 @@ export type FenceKind = 'text' | 'design';
 
 /** @param info what follows a fence's opening mark. @returns undefined for a fence that isn't ours. */
 export function fenceKind(info: string, content: string): FenceKind | undefined {
+  if (wordsOf(info)[0] === 'zootrope') return 'text';
+  return isCodeFence(info) && holdsDesign(content, isTyped(info)) ? 'design' : undefined;
+}
+
+/** Whether the fence is named `js zootrope` or `ts zootrope`, whatever it holds. */
+export function isCodeFence(info: string): boolean {
   const [language = '', name] = wordsOf(info);
-  if (language === 'zootrope') return 'text';
-  const isCode = /^(js|javascript)$/i.test(language) || isTypeScript(language);
-  return isCode && name === 'zootrope' && mayBeDesign(language, content) ? 'design' : undefined;
-}
-
-const isTypeScript = (language: string): boolean => /^(ts|typescript)$/i.test(language);
-
-/** Some sites take the word after the language as a title, so `js zootrope` may also head an example of using the package. */
-function mayBeDesign(language: string, code: string): boolean {
-  if (isTypeScript(language)) return isTypeScriptDesign(code);
-  const isModule = /^\s*(import|export)\s|\brequire\(/m.test(code);
-  const usesOurNames = /(?<![\w$.])((participant|store|zookeeper|at|claim(\.\w+)?)\s*\(|participant\s*\))/.test(code);
-  // A module may have functions of its own with these names.
-  return isModule ? resemblesDesign(code) : usesOurNames;
-}
-
-/** Builds ignored every `ts zootrope` fence before 0.7.0, so one of our names isn't enough here. */
-function isTypeScriptDesign(code: string): boolean {
-  const callsGlobal = (name: string): boolean =>
-    new RegExp(String.raw`(?<![\w$.])${name}(<[^]*>)?\(`).test(code) &&
-    !new RegExp(
-      String.raw`\bfunction\s+${name}\b|^(const|let)\s+${name}\b|^\s*import\b[^'"]*\b${name}\b[^'"]*['"](?!zootrope)`,
-      'm',
-    ).test(code);
-  const declares = ['participant', 'store', 'zookeeper'].some(callsGlobal);
-  return callsGlobal('at') ? declares : callsGlobal('participant') && resemblesDesign(code);
+  return /^(js|javascript|ts|typescript)$/i.test(language) && name === 'zootrope';
 }
 
 /** A quoted title counts as one word. */
@@ -62,6 +43,7 @@ export interface Fence {
 interface NamedFence {
   name: string;
   info: string;
+  kind: FenceKind | undefined;
   fence: Fence;
 }
 
@@ -92,16 +74,18 @@ function ourFence({ type, from, to, firstLine, info, content, markup }: Block): 
   const name = isScript(language) ? (others.find((word) => word === 'zootrope') ?? others[0] ?? '') : language;
   if (name !== 'zootrope' && didYouMean(name, ['zootrope']) === undefined) return [];
   // Some tools take a file's name there, such as zootrope.js.
-  if (isScript(language) && !(/^\w+$/.test(name) && mayBeDesign(language, content))) return [];
+  const mayBeMeant = () => /^\w+$/.test(name) && holdsDesign(content, isTyped(info));
+  if (isScript(language) && !isCodeFence(info) && !mayBeMeant()) return [];
+  const kind = fenceKind(info, content);
   const fence: Fence = {
     line: from + 2,
     text: content.trimEnd(),
     lastLine: to,
     before: firstLine.split(markup, 1)[0]!,
   };
-  if (fenceKind(info, content) === 'design') fence.isDesign = true;
+  if (kind === 'design') fence.isDesign = true;
   if (countLineBreaks(content) + 1 === to - from) fence.missingMark = markup;
-  return [{ name, info, fence }];
+  return [{ name, info, kind, fence }];
 }
 
 /** @returns the fences of a page that are named `zootrope`, except those in code samples and HTML comments. */
@@ -115,20 +99,29 @@ export interface FenceWarning {
   message: string;
 }
 
-export function scanFences(page: string, syntax: PageSyntax): { fences: Fence[]; warnings: FenceWarning[] } {
+/** A `js zootrope` or `ts zootrope` fence that holds no design. */
+export interface SkippedFence extends Fence, SkipReason {}
+
+export interface PageFences {
+  fences: Fence[];
+  skipped: SkippedFence[];
+  warnings: FenceWarning[];
+}
+
+export function scanFences(page: string, syntax: PageSyntax): PageFences {
   const all = allFences(page, syntax);
+  const isSkipped = ({ info, kind }: NamedFence): boolean => !kind && isCodeFence(info);
   return {
-    fences: all.flatMap(({ info, fence }) => (fenceKind(info, fence.text) ? fence : [])),
-    warnings: warningsOf(all),
+    fences: all.flatMap(({ kind, fence }) => (kind ? fence : [])),
+    skipped: all.filter(isSkipped).map(({ fence }) => ({ ...fence, ...whySkipped(fence.text) })),
+    warnings: warningsOf(all.filter((named) => !isSkipped(named))),
   };
 }
 
 function warningsOf(all: readonly NamedFence[]): FenceWarning[] {
   const warn = (message: string, fences: typeof all) => fences.map(({ fence }) => ({ line: fence.line - 1, message }));
-  const misspelt = all.filter(({ info, fence }) => !fenceKind(info, fence.text));
-  const withSettings = all.filter(
-    ({ info, fence }) => fenceKind(info, fence.text) === 'text' && /\b(view|lesson|machine) ?[=:]/.test(info),
-  );
+  const misspelt = all.filter(({ kind }) => !kind);
+  const withSettings = all.filter(({ info, kind }) => kind === 'text' && /\b(view|lesson|machine) ?[=:]/.test(info));
   return [
     ...warn(
       'This fence is not drawn; did you mean "zootrope"?',

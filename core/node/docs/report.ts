@@ -35,6 +35,11 @@ export function printWarnings(
   for (const { line, says } of warnings) writeErr(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
 }
 
+/** Points at the fence's opening line, which is the one before its text. */
+export function printSkipped(says: string, place: TextLocation): void {
+  printWarnings({ warnings: [{ line: 0, says }] }, place);
+}
+
 /** A picture doesn't show that a fault is missing from it. */
 export function printUntested({ untested }: Pick<Proof, 'untested'>, place: TextLocation): void {
   for (const { line, says } of untested)

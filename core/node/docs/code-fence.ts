@@ -1,0 +1,56 @@
+/** What a `js zootrope` or `ts zootrope` fence holds. Some sites take the second word as a title, so it may be any code. */
+import { parseText } from '../../authoring/language/parse/parse-text.ts';
+import { globalUses, type GlobalUses } from '../../authoring/sandbox/global-uses.ts';
+import { readDesign, resemblesDesign } from '../../embedding/fence/design-spec.ts';
+import { readFence } from '../../embedding/fence/read-spec.ts';
+import { designLimits } from '../../machines/program/design-protocol.ts';
+
+const declarers = ['participant', 'store', 'zookeeper'];
+
+/** A design with a mistake counts too, so that its author is told of the mistake. */
+export function holdsDesign(content: string, isTypeScript: boolean): boolean {
+  const uses = usesIn(content);
+  if (!uses) return resemblesDesign(content);
+  const { read, called, isModule } = uses;
+  const starts = called.has('at') || (read.has('at') && called.has('claim'));
+  if (starts && declarers.some((name) => read.has(name))) return true;
+  // An excerpt of a program may well call a `store` or a `claim` of its own. TypeScript fences were all code before 0.7.0.
+  if (isTypeScript) return called.has('participant') && resemblesDesign(content);
+  const hasOurCall = [...declarers, 'at', 'claim'].some((name) => called.has(name));
+  return hasOurCall && (!isModule || resemblesDesign(content));
+}
+
+/** @returns undefined if it is too long or too deep to be run. */
+function usesIn(content: string): GlobalUses | undefined {
+  const { text } = readDesign(content.trimEnd());
+  if (text.replaceAll('\r', '').length > designLimits.characters) return undefined;
+  try {
+    return globalUses(text);
+  } catch {
+    return undefined;
+  }
+}
+
+export interface SkipReason {
+  message: string;
+  /** Whether it was meant to be checked, and not just to have a title. */
+  isFigure: boolean;
+}
+
+/** @param content of a fence that holds no design. */
+export function whySkipped(content: string): SkipReason {
+  if (holdsSentences(content))
+    return {
+      isFigure: true,
+      message: 'This fence holds sentences, not code; name it "zootrope" to have them checked.',
+    };
+  const message =
+    'This fence is skipped, because it holds no design. If "zootrope" is its title, write title="zootrope".';
+  return { isFigure: false, message };
+}
+
+function holdsSentences(content: string): boolean {
+  const { text, settings } = readFence(content);
+  const { declarations, expects } = parseText(text).script;
+  return declarations.length + expects.length > 0 || (settings.lesson ?? settings.machine) !== undefined;
+}
