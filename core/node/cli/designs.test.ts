@@ -117,3 +117,16 @@ test('check writes a fence’s verdict, and notices when its claim has changed',
   expect((await callZootrope('check', '--strict', page)).exit).toBe(0);
   expect((await callZootrope('check', saved('page.md', written.replace('sold once', 'never free')))).exit).toBe(1);
 });
+
+test.each([
+  ['sentences', 'ana takes /lock\nexpect a late write', 'stdout', 1],
+  ['a lesson', 'lesson: two-holders', 'stdout', 1],
+  ['ordinary code', 'md.use(zootrope);', 'stderr', 0],
+] as const)('check names the line of a js fence that holds %s', async (_, text, stream, strictExit) => {
+  const page = saved('skipped.md', `# Notes\n\n~~~js zootrope\n${text}\n~~~\n`);
+  expect(await callZootrope('check', page)).toMatchObject({
+    exit: 0,
+    [stream]: expect.stringContaining(`${page}:3: `),
+  });
+  expect((await callZootrope('check', page, '--strict')).exit).toBe(strictExit);
+});

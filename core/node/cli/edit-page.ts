@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { encodingOf } from '../../text/decode.ts';
 import { editLines, type LineEdit } from '../docs/page-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
-import { saveText } from './out-file.ts';
+import { updateFile } from './update-file.ts';
 
 /** @throws {UsageError} if the page has bytes that can't be decoded, since writing it back would replace them. */
 export function requireKnownEncoding(file: string, bytes: Buffer, flag: string): void {
@@ -10,13 +10,21 @@ export function requireKnownEncoding(file: string, bytes: Buffer, flag: string):
   if (!isValid) throw new UsageError(`${file} is not in UTF-8, and ${flag} would damage it; save it as UTF-8`);
 }
 
-/** Edits a page, and keeps its encoding, byte order mark and line endings. */
-export function editPage(file: string, bytes: Buffer, edits: readonly LineEdit[]): void {
-  if (edits.length === 0) return;
+/**
+ * Edits a page, and keeps its encoding, byte order mark and line endings.
+ *
+ * @param bytes the page as it was read.
+ * @returns the page as it is now.
+ * @throws {ChangedFileError} if it has been saved since it was read.
+ */
+export function editPage(file: string, bytes: Buffer, edits: readonly LineEdit[]): Buffer {
+  if (edits.length === 0) return bytes;
   const encoding = encodingOf(bytes);
   // Node has only the little-endian form of UTF-16.
   const native = encoding === 'utf8' ? 'utf8' : 'utf16le';
   const reordered = (buffer: Buffer): Buffer => (encoding === 'utf16be' ? Buffer.from(buffer).swap16() : buffer);
   const page = reordered(bytes).toString(native);
-  saveText(file, reordered(Buffer.from(editLines(page, edits), native)));
+  const edited = reordered(Buffer.from(editLines(page, edits), native));
+  updateFile(file, edited, bytes);
+  return edited;
 }

@@ -1,6 +1,16 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  linkSync,
+  lstatSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -38,6 +48,17 @@ test('what a link points to is not replaced, nor is the link', needs(findPosix()
   expect(await callZootrope(...run, '--out', path('link'))).toEqual({ exit: 2, stdout: '', stderr });
   expect(readFileSync(path('link'), 'utf8')).toBe('what was there before');
   expect(readdirSync(folder).sort()).toEqual(['link', 'precious']);
+});
+
+test('a replaced file keeps its mode, and a hard link to it keeps the old content', needs(findPosix()), async () => {
+  writeFileSync(path('trace'), 'what was there before', { mode: 0o600 });
+  writeFileSync(path('trace.part'), 'left by a command that was killed '.repeat(100_000), { mode: 0o666 });
+  linkSync(path('trace'), path('backup'));
+  await callZootrope(...run, '--out', path('trace'));
+  expect(readFileSync(path('trace'), 'utf8')).toMatch(/"kind":"end".*\n$/);
+  expect(statSync(path('trace')).mode & 0o777).toBe(0o600);
+  expect(readFileSync(path('backup'), 'utf8')).toBe('what was there before');
+  expect(readdirSync(folder).sort()).toEqual(['backup', 'trace']);
 });
 
 test.each([

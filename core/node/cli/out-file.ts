@@ -1,15 +1,4 @@
-import {
-  closeSync,
-  constants,
-  fstatSync,
-  lstatSync,
-  openSync,
-  readlinkSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, fstatSync, lstatSync, openSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
@@ -18,6 +7,7 @@ import { writeHeader, writeRecord } from '../../trace/ndjson.ts';
 import type { TraceHeader, TraceRecord } from '../../trace/record.ts';
 import { withProgress } from './progress.ts';
 import { partOf } from './protect-inputs.ts';
+import { startReplacement, type Replacement } from './replace-file.ts';
 
 const standardOutput = 1;
 
@@ -30,28 +20,13 @@ const standardOutput = 1;
  */
 function outFile(file: string) {
   const writing = <T>(write: () => T) => withFileErrors(file, write, 'write');
-  const { descriptor, part } = writing(() => open(file));
+  const { descriptor, keep, discard } = writing(() => open(file));
   const isTerminal = isatty(descriptor);
-  let isOpen = true;
-
-  function close(): void {
-    if (isOpen && descriptor !== standardOutput) closeSync(descriptor);
-    isOpen = false;
-  }
-
   return {
     write: (text: string | Buffer) =>
       writing(() => writeFileSync(descriptor, isTerminal ? withVisibleControls(String(text)) : text)),
-    /** Replaces the file with what was written. */
-    keep(): void {
-      writing(close);
-      if (part !== undefined) writing(() => renameSync(part, file));
-    },
-    /** Leaves any existing file as it was. */
-    discard(): void {
-      close();
-      if (part !== undefined) rmSync(part, { force: true });
-    },
+    keep: () => writing(keep),
+    discard,
   };
 }
 
@@ -67,17 +42,24 @@ export function saveText(file: string, text: string | Buffer): void {
   }
 }
 
-/** @returns `part`, the temporary name, only for a file that can be replaced. */
-function open(file: string): { descriptor: number; part?: string } {
+function open(file: string): Replacement {
   const stats = statSync(file, { throwIfNoEntry: false });
   // Reopening it would write from the start, over what the shell has already put there.
-  if (stats?.isFile() && isStandardOutput(file)) return { descriptor: standardOutput };
-  if (stats && !stats.isFile()) return { descriptor: openSync(file, 'w') };
+  if (stats?.isFile() && isStandardOutput(file)) return direct(standardOutput);
+  if (stats && !stats.isFile()) return direct(openSync(file, 'w'));
   if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink())
     throw new UsageError(`${file} is a link to ${readlinkSync(file)}; give the name of the file itself`);
-  const { O_WRONLY, O_CREAT, O_TRUNC, O_NOFOLLOW } = constants;
-  const part = partOf(file);
-  return { descriptor: openSync(part, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW), part };
+  return startReplacement(file, { temporary: partOf(file) });
+}
+
+/** What is written to a stream can't be taken back. */
+function direct(descriptor: number): Replacement {
+  let mustClose = descriptor !== standardOutput;
+  function close(): void {
+    if (mustClose) closeSync(descriptor);
+    mustClose = false;
+  }
+  return { descriptor, keep: close, discard: close };
 }
 
 /** Whether this file is our standard output, such as `/dev/stdout` redirected to a file or pipe. */

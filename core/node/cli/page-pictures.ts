@@ -16,10 +16,12 @@ import {
 import { isInProject } from '../own-machine/project-file.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { fencePicture, type FencePicture, type PictureStamp, stampIn } from './fence-picture.ts';
-import { saveText } from './out-file.ts';
+import { assertUnchanged, updateFile } from './update-file.ts';
 
 export interface PicturePage {
   file: string;
+  /** The page as it was read. */
+  bytes: Buffer;
   lines: readonly string[];
   fences: readonly Fence[];
   /** Whether each fence has passed its check. The others are for the author to correct first. */
@@ -80,6 +82,7 @@ export async function drawPictures(page: PicturePage, taken: TakenFiles) {
     const path = links[at] && fileOf(page, links[at].path);
     if (picture && path && isDeepStrictEqual(savedAt(path)?.stamp, picture.stamp)) taken.set(path, picture.stamp);
   }
+  assertUnchanged(file, page.bytes);
   const results = pictures.map((picture, at) => picture && drawPicture(page, fences[at]!, links[at], picture, taken));
   return { edits: results.flatMap((result) => result?.edit ?? []), remarks: results.map((result) => result?.remark) };
 }
@@ -144,5 +147,5 @@ function save(page: PicturePage, path: string, svg: string): void {
   if (!isInProject(realpathSync(page.file), file))
     throw new UsageError(`${page.file}: ${path} is outside the project; keep its pictures inside it`);
   withFileErrors(join(dirname(page.file), path), () => mkdirSync(dirname(file), { recursive: true }), 'write');
-  saveText(file, svg);
+  updateFile(file, svg);
 }

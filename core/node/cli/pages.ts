@@ -16,13 +16,21 @@ import {
 import { hasPageExtension } from './find-pages.ts';
 import { checkFigure } from '../docs/check-figure.ts';
 import { scanPage, type PageElement } from '../docs/elements.ts';
-import { scanFences, type Fence, type FenceWarning } from '../docs/fences.ts';
+import { scanFences, type Fence, type PageFences, type SkippedFence } from '../docs/fences.ts';
 import { machineReader } from '../docs/fence-machine.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
 import type { LineWarning } from '../../authoring/language/parse/script.ts';
 import { prove } from '../../authoring/language/prove.ts';
-import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, untestedLines } from '../docs/report.ts';
+import {
+  findingLines,
+  diagnosticLines,
+  exitStatus,
+  jsonReport,
+  printSkipped,
+  printWarnings,
+  untestedLines,
+} from '../docs/report.ts';
 import { isDesign, largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
 import { pictureSuffix } from '../docs/picture-line.ts';
 import { designVerdictLine, verdictEdits, verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
@@ -36,6 +44,7 @@ import { withProgress } from './progress.ts';
 import { tickWarnings } from './sensitivity.ts';
 import { editPage, requireKnownEncoding } from './edit-page.ts';
 import { checkPictures, drawPictures, type PictureRemark, type TakenFiles } from './page-pictures.ts';
+import { ChangedFileError } from './update-file.ts';
 import { drawnPage, FenceError } from '../docs/fence-figure.ts';
 
 /** `zootrope check docs`. Each text runs with many seeds, since a claim that holds by luck would fail later. */
@@ -47,10 +56,13 @@ export async function checkPages(files: string[], options: Options): Promise<num
   const results: FigureResult[] = [];
   const taken: TakenFiles = new Map();
   for (const [at, file] of files.entries()) {
-    const checked = withProgress((bar) =>
-      checkPage(file, options, (label, part) => bar.update(label, (at + part) / files.length)),
-    );
-    const pictures = await picturesOf(file, checked, options, taken);
+    const { checked, samples, pictures } = await againIfChanged(async () => {
+      const page = withProgress((bar) =>
+        checkPage(file, options, (label, part) => bar.update(label, (at + part) / files.length)),
+      );
+      return { ...page, pictures: await picturesOf(page, options, taken) };
+    });
+    for (const { line, message } of samples) printSkipped(message, { file, firstLine: line });
     for (const figure of checked) {
       const result = 'design' in figure ? reportDesign(figure, options) : report(figure, Number(seeds), options);
       results.push(withPicture(result, pictures.get(figure), json));
@@ -59,6 +71,16 @@ export async function checkPages(files: string[], options: Options): Promise<num
   if (json) writeOut(`${JSON.stringify({ texts: results.map(({ summary }) => summary) })}\n`);
   else writeOut(`${summaryLine(files.length, results)}\n`);
   return results.reduce((worst, { status }) => Math.max(worst, status), 0);
+}
+
+/** An editor may save a page while it is checked. Its new text then gets the verdicts and pictures. */
+async function againIfChanged<T>(check: () => Promise<T>, retries = 2): Promise<T> {
+  try {
+    return await check();
+  } catch (error) {
+    if (error instanceof ChangedFileError && retries > 0) return againIfChanged(check, retries - 1);
+    throw error;
+  }
 }
 
 interface FigureResult {
@@ -82,26 +104,36 @@ function summaryLine(pageCount: number, results: readonly FigureResult[]): strin
 type PageFigure = Fence | PageElement | Pick<Fence, 'line' | 'text' | 'isDesign'>;
 
 /** In the order of the page. Any other file is one text or design. */
-function figuresIn(file: string, page: string): { figures: PageFigure[]; warnings: FenceWarning[] } {
+function figuresIn(file: string, page: string): { figures: PageFigure[] } & Omit<PageFences, 'fences'> {
   if (!hasPageExtension(file))
-    return { figures: [{ line: 1, text: page, isDesign: isDesign(file, page) }], warnings: [] };
+    return { figures: [{ line: 1, text: page, isDesign: isDesign(file, page) }], skipped: [], warnings: [] };
   const syntax = syntaxOf(file);
   const { elements, comments } = scanPage(page, syntax);
-  if (syntax === 'html') return { figures: elements, warnings: [] };
-  const { fences, warnings } = scanFences(page, syntax);
-  const shown = fences.filter(({ line }) => !comments.some(([from, to]) => from < line && line < to));
-  return { figures: [...shown, ...elements].sort((a, b) => a.line - b.line), warnings };
+  if (syntax === 'html') return { figures: elements, skipped: [], warnings: [] };
+  const { fences, skipped, warnings } = scanFences(page, syntax);
+  const isShown = ({ line }: Fence): boolean => !comments.some(([from, to]) => from < line && line < to);
+  const figures = [...fences.filter(isShown), ...elements].sort((a, b) => a.line - b.line);
+  return { figures, skipped: skipped.filter(isShown), warnings };
+}
+
+interface CheckedPage {
+  file: string;
+  /** With the verdicts that `--write` has added. */
+  bytes: Buffer;
+  checked: (Checked | PageDesign)[];
+  /** The fences that only have our name as their title. They get a warning, but never fail. */
+  samples: SkippedFence[];
 }
 
 function checkPage(
   file: string,
   { seeds = '20', write, draw, site, 'run-modules': runModules }: Options,
   show: (label: string, part: number) => void,
-): (Checked | PageDesign)[] {
+): CheckedPage {
   const bytes = fileBytes(file, largestPageMb);
   const page = fileText(file, bytes);
   if ((write || draw) && syntaxOf(file) !== 'html') requireKnownEncoding(file, bytes, write ? '--write' : '--draw');
-  const { figures, warnings } = figuresIn(file, page);
+  const { figures, skipped, warnings } = figuresIn(file, page);
   const lines = page.split('\n');
   const check = (figure: PageFigure, at: number): Checked => {
     const { line } = figure;
@@ -136,30 +168,39 @@ function checkPage(
     };
   });
   const verdicts = checked.flatMap(({ verdict }) => verdict ?? []);
-  if (write) editPage(file, bytes, verdictEdits(verdicts));
-  return [
-    ...checked.map((result, at) => ({ ...result, isFence: 'before' in figures[at]! })),
-    ...warnings.map(({ line, message }) => ({ file, line, text: '', proof: withoutClaims(), skipped: message })),
-  ];
+  const misnamed = skipped.filter(({ isFigure }) => isFigure).map(({ line, message }) => ({ line: line - 1, message }));
+  return {
+    file,
+    bytes: write ? editPage(file, bytes, verdictEdits(verdicts)) : bytes,
+    checked: [
+      ...checked.map((result, at) => ({ ...result, isFence: 'before' in figures[at]! })),
+      ...[...warnings, ...misnamed].map(({ line, message }) => ({
+        file,
+        line,
+        text: '',
+        proof: withoutClaims(),
+        skipped: message,
+      })),
+    ],
+    samples: skipped.filter(({ isFigure }) => !isFigure),
+  };
 }
 
-/** Checks the pictures under a page's fences, or draws them. It reads the page again, since `--write` may have moved its lines. */
+/** Checks the pictures under a page's fences, or draws them. It finds the fences again, since `--write` may have moved them. */
 async function picturesOf(
-  file: string,
-  checked: readonly (Checked | PageDesign)[],
+  { file, bytes, checked }: CheckedPage,
   { draw, 'run-modules': runModules }: Options,
   taken: TakenFiles,
 ): Promise<Map<Checked | PageDesign, PictureRemark | undefined>> {
   const results = checked.filter(({ isFence }) => isFence);
   if (results.length === 0) return new Map();
-  const bytes = fileBytes(file, largestPageMb);
   const text = fileText(file, bytes);
   if (!draw && !text.includes(pictureSuffix)) return new Map();
   const fences = figuresIn(file, text).figures.filter((figure) => 'before' in figure);
   const passed = results.map(
     (result) => ('design' in result ? designStatus(result.design) : exitStatus(result.proof)) === 0,
   );
-  const page = { file, lines: text.split('\n'), fences, passed, runModules };
+  const page = { file, bytes, lines: text.split('\n'), fences, passed, runModules };
   const { edits, remarks } = draw ? await drawPictures(page, taken) : { edits: [], remarks: await checkPictures(page) };
   editPage(file, bytes, edits);
   return new Map(results.map((result, at) => [result, remarks[at]]));
