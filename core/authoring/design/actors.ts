@@ -12,6 +12,7 @@ import {
   type BreakerSettings,
   type DesignPlan,
   type DesignSetup,
+  type EarlierRelease,
   type RunDesignTurn,
   type ParticipantEffect,
 } from '../../machines/program/design-protocol.ts';
@@ -30,7 +31,7 @@ export function designActors(
   plan: DesignPlan,
   caseIndex: number,
   runTurn: RunDesignTurn,
-  isLegacyReplay = false,
+  release?: EarlierRelease,
 ): Actors {
   const ids = [narrator, ...plan.columns.filter(({ kind }) => kind !== 'zookeeper').map(({ id }) => id)];
   const seed = seedOf(plan.disturbances);
@@ -39,7 +40,7 @@ export function designActors(
       codeAddress(id),
       participantActor({
         runTurn,
-        setup: { ...designSetup(id, caseIndex), seed, ...(isLegacyReplay && { isLegacyReplay }) },
+        setup: { ...designSetup(id, caseIndex), seed, ...(release && { release }) },
       }),
     ]),
   );
@@ -57,7 +58,7 @@ function participantActor(input: ParticipantInput): Actor {
     clocked: true,
     disk: participantDisk,
     accepts: isForCode,
-    spawn: (effect) => spawned(input.setup.name, effect as Typed & SpawnEffect),
+    spawn: (effect) => spawned(input.setup, effect as Typed & SpawnEffect),
   };
 }
 
@@ -68,7 +69,7 @@ const retriesAnything = {
   retryAfter: 'ignored',
 } satisfies Partial<RetryPolicy>;
 
-function spawned(name: string, effect: SpawnEffect): Record<string, SpawnedActor> {
+function spawned({ name, release }: DesignSetup, effect: SpawnEffect): Record<string, SpawnedActor> {
   const code = codeAddress(name);
   if ('slot' in effect) return spawnedRecipe(name, code, effect);
   if (effect.kind === 'session') {
@@ -79,10 +80,10 @@ function spawned(name: string, effect: SpawnEffect): Record<string, SpawnedActor
   const { address } = effect;
   const wires = { call: [code], cancel: [code], settled: [code] };
   const wired = { clocked: true, wires, subscriptions: { [code]: ['call', 'settled'] } };
-  if (effect.kind === 'breaker')
-    return {
-      [address]: { ...wired, machine: punctualBreaker, input: { name: address, rules: breakerRules(effect.settings) } },
-    };
+  if (effect.kind === 'breaker') {
+    const machine = release === '0.6.0' ? breakerMachine : punctualBreaker;
+    return { [address]: { ...wired, machine, input: { name: address, rules: breakerRules(effect.settings) } } };
+  }
   const { asksForWaits, ...settings } = effect.settings;
   const retry = { ...wired, machine: retryMachine, input: { name: address, ...retriesAnything, ...settings } };
   return { [address]: asksForWaits ? askingForWaits(retry, code) : retry };

@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { traceVersion } from '../../trace/record.ts';
 import { designOf } from './fixtures/design-of.ts';
 import { searchOf } from './fixtures/search-of.ts';
-import { firstAltered } from './real/replay-case.ts';
-import { simulateDesign } from './simulate-design.ts';
+import { openTrace, simulatedTrace } from './fixtures/simulated-trace.ts';
 
 const crash = "at('1s', () => fault.kill(db, { restartAfter: 1 }));";
 
@@ -185,12 +183,69 @@ test('an error keeps its cause in a reply', async () => {
   expect(findings).toEqual([]);
 });
 
+describe('an error arrives without what can’t be sent', () => {
+  const web = 'Array.from({ length: 30 }, () => ({})).map((each, _, all) => Object.assign(each, { all }))';
+  test.each([
+    ['a function', '{ status: 503, json: () => ({}) }'],
+    ['a method of an instance', 'new (class { status = 503; retry = () => 1; })()'],
+    ['a promise and a symbol', '{ status: 503, body: sleep(1).then(), id: Symbol() }'],
+    ['a weak collection and an iterator', '{ status: 503, seen: new WeakSet(), keys: new Map().keys() }'],
+    ['a cycle', '((request) => Object.assign(request, { response: { request } }))({ status: 503 })'],
+    ['a web of objects', `{ status: 503, peers: ${web} }`],
+    ['functions in collections', '{ status: 503, hooks: [new Map([[1, () => {}]]), new Set([() => {}])] }'],
+    ['a long chain', 'Array(40).fill().reduce((cause) => Object.assign(new Error("", { cause }), { status: 503 }), 0)'],
+    ['itself', 'Object.assign(error, { status: 503 })'],
+  ])('%s in its cause', async (_, cause) => {
+    const { findings } = await designOf(`
+      const make = () => { const error = new Error('failed', { cause: 0 }); error.cause = ${cause}; return error; };
+      const api = participant('API', { get() { throw make(); } });
+      const db = participant('DB');
+      at(0, db, async (me) => { me.own = make(); await api.get().catch((error) => (me.got = error)); });
+      ${crash}
+      claim('', () => [db.own, db.got].every(({ message, cause }) => message === 'failed' && cause.status === 503));`);
+    expect(findings).toEqual([]);
+  });
+
+  test('but any other message with a function is refused', async () => {
+    const source = `const api = participant('API', { get: () => ({ error: new Error('', { cause: 1 }), retry() {} }) });
+      at(0, participant('App'), () => api.get());`;
+    await expect(designOf(source)).rejects.toThrow('A function can’t be sent');
+  });
+});
+
+describe('a getter that calls a method of a local object', () => {
+  const design = (cart: string, claim: string) =>
+    designOf(`const db = participant('DB');
+      at(0, db, async (me) => {
+        const cart = ${cart};
+        me.summary = { get count() { return cart.count(); } };
+        await sleep(10);
+        cart.items.push('jam');
+      });
+      runUntil('9s');
+      ${claim};`);
+
+  test.each([
+    '{ items: [1], count() { return this.items.length; } }',
+    'new (class { items = [1]; count() { return this.items.length; } })()',
+    '(me.cart = { items: [1], count: () => cart.items.length })',
+  ])('is up to date for claims: %s', async (cart) => {
+    expect((await design(cart, "claim('', () => db.summary.count === 2)")).findings).toEqual([]);
+    const { findings } = await design(cart, "claim.always('', () => db.summary?.count !== 1)");
+    expect(findings).toMatchObject([{ kind: 'claim' }]);
+  });
+
+  test('is refused if it reads the clock, since its last result may be out of date', async () => {
+    const cart = '{ items: [], count: () => Date.now() }';
+    await expect(design(cart, "claim('', () => db.summary.count < 5000)")).rejects.toThrow('can’t call this function');
+  });
+});
+
 test('a trace replays whether or not its release kept identity', async () => {
-  const [each] = (await designOf("at(0, participant('A'), (me) => { me.x = me.y = { n: 1 }; });")).cases;
-  const { records } = simulateDesign(each.plan, each.freshActors(true), [], {});
-  expect(JSON.stringify(records)).not.toBe(JSON.stringify(each.asWritten.records));
-  expect(firstAltered(each, traceVersion, records)).toBe(-1);
-  expect(firstAltered(each, traceVersion, each.asWritten.records)).toBe(-1);
+  const source = "at(0, participant('A'), (me) => { me.x = me.y = { n: 1 }; });";
+  const traces = [await simulatedTrace(source, '0.6.0'), await simulatedTrace(source)];
+  expect(traces[0]).not.toEqual(traces[1]);
+  for (const trace of traces) expect(await openTrace(trace)).toMatchObject({ real: { findings: [], warnings: [] } });
 });
 
 describe('a false console.assert', () => {

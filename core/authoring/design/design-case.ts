@@ -4,24 +4,44 @@ import {
   type DesignClaim,
   type DesignPlan,
   type Disturbance,
+  type EarlierRelease,
 } from '../../machines/program/design-protocol.ts';
+import type { TraceRecord } from '../../trace/record.ts';
+import type { CanBeFalse } from '../sandbox/claim-results.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { SourceNames } from '../sandbox/source-names.ts';
 import { designActors, designSetup } from './actors.ts';
 import { failedAssertions } from './failed-assertions.ts';
 import { crashesIn } from './crashes.ts';
-import type { DesignCase, DesignCrash, DesignRun, FieldReader, UnjudgedDesignRun, Waiter } from './design.ts';
+import type {
+  ClaimResult,
+  DesignCase,
+  DesignCrash,
+  DesignRun,
+  FieldReader,
+  UnjudgedDesignRun,
+  Waiter,
+} from './design.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
 import { lengthOf } from './design-scenario.ts';
 import { fieldReader } from './field-reader.ts';
 import { hiddenHangs } from './hidden-hangs.ts';
-import { isInvariant, judgeClaim, type RunToJudge } from './judge-claims.ts';
+import { isInvariant, judgeClaim, judgeWrittenClaim, type ClaimJudgement, type RunToJudge } from './judge-claims.ts';
 import { livelockIn } from './livelock.ts';
 import { misspelling, unreadMisspelling } from './misspelling.ts';
 import { mistakeOf } from './mistake-of.ts';
 import { simulateDesign } from './simulate-design.ts';
 import type { TurnCache } from './turn-cache.ts';
 import { hasLoss, waitersOf } from './waiters.ts';
+
+/** What the cases of one design share. */
+export interface LoadedCode {
+  turns: TurnCache;
+  names: SourceNames;
+  canClaimBeFalse(line: number): CanBeFalse;
+  /** Present if the code runs by the rules of that release. */
+  release: EarlierRelease | undefined;
+}
 
 /** Simulates and judges the runs of one case. */
 export class SandboxedCase implements DesignCase {
@@ -30,20 +50,23 @@ export class SandboxedCase implements DesignCase {
   readonly asWritten: DesignRun;
   readonly inspect: DesignCase['inspect'];
   readonly #turns: TurnCache;
-  readonly #names: SourceNames;
+  readonly #code: LoadedCode;
   readonly #index: number;
   readonly #actors: Actors;
+  readonly #truthyClaims = new Map<number, string>();
+  /** The claims that an earlier release accepted, and today’s judge can’t. */
+  readonly #refusedClaims = new Set<DesignClaim>();
   #written: RunToJudge | undefined;
 
   /** @throws {ProgramError} if the top level has a mistake. */
-  constructor(turns: TurnCache, names: SourceNames, index: number, inspect: DesignCase['inspect']) {
+  constructor(code: LoadedCode, index: number, inspect: DesignCase['inspect']) {
     this.inspect = inspect;
-    this.#turns = turns;
-    this.#names = names;
+    this.#turns = code.turns;
+    this.#code = code;
     this.#index = index;
     this.plan = this.#readPlan();
     this.title = this.plan.cases[index];
-    this.#actors = designActors(this.plan, index, turns.runTurn);
+    this.#actors = this.#actorsOf(this.plan);
     const run = this.run([]);
     const waiting = hiddenHangs(run, this.#actors);
     const crashes = run.error ? [] : this.crashesIn(run);
@@ -68,22 +91,25 @@ export class SandboxedCase implements DesignCase {
     if (disturbances.length > 0) return true;
     this.#turns.beginRun();
     const plan = { ...this.plan, disturbances: [] };
-    return !simulateDesign(plan, designActors(plan, this.#index, this.#turns.runTurn), [], { injectsFaults: false })
-      .failure;
+    return !simulateDesign(plan, this.#actorsOf(plan), [], { injectsFaults: false }).failure;
   }
 
   #actorsFor(extra: readonly Disturbance[]): Actors {
     if (!extra.some(({ kind }) => kind === 'seed')) return this.#actors;
-    return designActors(this.#planWith(extra), this.#index, this.#turns.runTurn);
+    return this.#actorsOf(this.#planWith(extra));
+  }
+
+  #actorsOf(plan: DesignPlan): Actors {
+    return designActors(plan, this.#index, this.#turns.runTurn, this.#code.release);
   }
 
   #planWith(extra: readonly Disturbance[]): DesignPlan {
     return { ...this.plan, disturbances: [...this.plan.disturbances, ...extra.map((each) => ({ ...each, line: 0 }))] };
   }
 
-  freshActors(isLegacyReplay: boolean): Actors {
+  freshActors(): Actors {
     this.#turns.beginRun();
-    return designActors(this.plan, this.#index, this.#turns.runTurn, isLegacyReplay);
+    return this.#actorsOf(this.plan);
   }
 
   fieldReader({ records }: DesignRun): FieldReader {
@@ -130,13 +156,18 @@ export class SandboxedCase implements DesignCase {
       history,
       records,
       endMs: preludeMs + endMs,
+      truthyClaims: this.#truthyClaims,
     };
     const written = (this.#written ??= run);
     const hasEnd = ending !== 'endless' && ending !== 'mistake';
-    const judgements = plan.claims.flatMap(({ kind }, index) =>
-      hasEnd || kind === 'always' ? judgeClaim(run, index) : [],
-    );
-    const sources = { plan, names: this.#names, histories: [history, written.history] };
+    const judgements = plan.claims.flatMap(({ kind, line }, index) => {
+      if (!hasEnd && kind !== 'always') return [];
+      return run === written
+        ? judgeWrittenClaim(run, index, () => this.#code.canClaimBeFalse(line))
+        : judgeClaim(run, index);
+    });
+    if (this.#code.release) return { claims: this.#recordedClaims(judgements, run === written, records) };
+    const sources = { plan, names: this.#code.names, histories: [history, written.history] };
     const [misspelt] = judgements.flatMap(({ missing }) => missing.flatMap((name) => misspelling(name, sources) ?? []));
     // In a disturbed or stuck run, a claim may trip over a field that was never set. It then counts as false.
     const thrown = run === written && ending !== 'hang' ? judgements.find(({ error }) => error)?.error : undefined;
@@ -144,6 +175,13 @@ export class SandboxedCase implements DesignCase {
     const error = misspelt ?? unread ?? (thrown && mistakeOf(thrown));
     const claims = [...judgements.map(({ result }) => result), ...failedAssertions(records)];
     return { claims, ...(error && { ending: 'mistake', error }) };
+  }
+
+  /** A trace must open, so a claim that would be refused today is left unjudged instead. */
+  #recordedClaims(judgements: readonly ClaimJudgement[], isWritten: boolean, records: TraceRecord[]): ClaimResult[] {
+    for (const { result, error } of judgements) if (isWritten && error) this.#refusedClaims.add(result.claim);
+    const judged = judgements.filter(({ result, error }) => !error || !this.#refusedClaims.has(result.claim));
+    return [...judged.map(({ result }) => result), ...failedAssertions(records)];
   }
 
   #readPlan(): DesignPlan {

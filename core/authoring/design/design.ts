@@ -41,7 +41,7 @@ export interface DesignCase extends CaseRun {
    */
   run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun;
   /** For a replay. It frees the processes of the run before. */
-  freshActors(isLegacyReplay: boolean): Actors;
+  freshActors(): Actors;
   /** It frees the processes of the run before. */
   fieldReader(run: DesignRun): FieldReader;
   judge(run: UnjudgedDesignRun): DesignRun;
@@ -140,6 +140,8 @@ export interface ClaimResult {
   seq?: number;
   /** Whether the reading that decided it depended on the time. */
   hasReadClock?: boolean;
+  /** Present if the claim returns no boolean. It describes what it has returned in the run as written. */
+  truthyValue?: string;
   /** Present if only the clock turned it, at this time after that record. It includes `preludeMs`. */
   atMs?: number;
 }

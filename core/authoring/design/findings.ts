@@ -120,6 +120,7 @@ export function warningsOf(each: CaseRun, _: number, cases: readonly CaseRun[]):
   const isTestedElsewhere = ({ line }: DesignDiagnostic): boolean =>
     cases.some(({ asWritten }) => untestedLines(asWritten).every((other) => other.line !== line));
   const warnings = [
+    ...truthyWarnings(run),
     ...untestedLines(run).filter(isTestedElsewhere),
     ...skippedStarts(run)
       .filter(({ atMs }) => !isAfterEnd(run, atMs))
@@ -133,6 +134,13 @@ export function warningsOf(each: CaseRun, _: number, cases: readonly CaseRun[]):
     ...skewWarnings(run),
   ];
   return [...new Map(warnings.map(({ line, message }) => [line, { line, message: inCase(each, message) }])).values()];
+}
+
+function truthyWarnings({ claims }: DesignRun): DesignDiagnostic[] {
+  return claims.flatMap(({ claim, truthyValue }) => {
+    const message = `This claim returns ${truthyValue}, which counts as true. Compare it with something, so that a wrong value fails.`;
+    return truthyValue === undefined ? [] : { line: claim.line, message };
+  });
 }
 
 /** A deadline in a field may come from a wrong clock, and then means nothing on the true one. */

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { designOf } from './fixtures/design-of.ts';
+import { searchOf } from './fixtures/search-of.ts';
 import { diagramOf } from './fixtures/transcript.ts';
 
 describe('a claim that reads the clock', () => {
@@ -70,6 +71,12 @@ describe('a claim that returns no boolean', () => {
     'db.result',
     'new Set(db.rows)',
     'new Error(db.state)',
+    "db.byId[7].id > 9 ? 'too many' : 'fine'",
+    "db.n > 0 && db.count > 0 ? 'fine' : `only ${db.n}`",
+    "{ if (db.byId[7].id > 9) return 'has ' + db.n; return true && 'fine'; }",
+    "db.rows.find(({ id }) => id === 2)?.id ?? 'nobody'",
+    'db.n > 0 && db.rows.indexOf(7)',
+    'db.n > 0 && new Set()',
   ])('is refused if it could hardly be falsy: %s', (claim) =>
     expect(design(claim)).rejects.toMatchObject({ line: 6, message: expect.stringContaining('must be true or false') }),
   );
@@ -83,6 +90,55 @@ describe('a claim that returns no boolean', () => {
     async (claim) => expect((await design(claim, 'claim.always')).findings).toEqual([]),
   );
 
+  test.each([
+    "db.state === 'failed' && db.state",
+    "db.n > 0 && 'fine'",
+    "db.n > 0 ? 'fine' : null",
+    "{ if (db.n > 0) return 'fine'; }",
+    'db.rows.find(({ id }) => id === 1)?.id',
+    'db.count * 3',
+    'db.count && -db.count',
+    'db.byId[7].id + 1',
+  ])('passes with a warning if it can be false: %s', async (claim) => {
+    const { findings, warnings } = await design(claim);
+    expect({ findings, warnings }).toEqual({
+      findings: [],
+      warnings: [{ line: 6, message: expect.stringContaining('which counts as true') }],
+    });
+  });
+
+  test.each([
+    ["const isFine = () => db.n < 9 && 'fine';", []],
+    ["function isFine() { return db.row.n < 9 ? 'fine' : 'too many'; }", undefined],
+  ])('is read through a function of the top level: %s', async (helper, findings) => {
+    const loading = designOf(`const db = participant('DB', { n: 0, row: null }); ${helper}
+      at(0, db, (me) => (me.row = { n: 1 })); claim('', isFine);`);
+    expect(
+      await loading.then(
+        (loaded) => loaded.findings,
+        () => undefined,
+      ),
+    ).toEqual(findings);
+  });
+
+  test('that is accepted is still broken by a search, and by the clock', async () => {
+    const seat = `const db = participant('DB', { sold: 0, left() { return !this.sold; }, take() { this.sold++; } });
+      for (const time of [0, 1000]) at(time, participant('B' + time), async () => (await db.left()) && db.take());`;
+    const { counterexample } = await searchOf(`${seat} claim.always('', () => db.sold < 2 && 'fine');`);
+    expect(counterexample?.message).toContain('sold = 2');
+    const { findings } = await designOf(
+      `${seat} runUntil('9s'); claim.always('', () => Date.now() !== 5000 && 'fine');`,
+    );
+    expect(findings).toMatchObject([{ message: expect.stringContaining('Date.now() = 5000') }]);
+  });
+
+  test('only under a fault still fails there', async () => {
+    const { counterexample } = await searchOf(`const db = participant('DB', { n: 0, add() { this.n++; } });
+      at(0, participant('App'), () => retry({ timeout: 50 }, () => db.add()));
+      claim.always('', () => db.n >= 0 && (db.n < 2 || 'twice'));`);
+    expect(counterexample?.message).toContain('n = 2');
+  });
+
   test('is false if it is falsy', async () => {
     expect((await design('db.rows.find(({ id }) => id === 2)')).findings).toMatchObject([{ kind: 'claim' }]);
   });
@@ -94,4 +150,11 @@ test('a claim that compares two participants’ copies of an object is refused',
     at(0, [a, b], async (me) => { me.conn = await pool.borrow(); });
     claim.always('No connection is lent twice.', () => !a.conn || a.conn !== b.conn);`;
   await expect(designOf(source)).rejects.toThrow('A and B each have their own copy');
+});
+
+test.each(['{ id }', '{ same: 1 }'])('a claim may compare 135 rows like %s in pairs', async (row) => {
+  const { findings } = await designOf(`const db = participant('DB');
+    at(0, db, (me) => (me.rows = Array.from({ length: 135 }, (_, id) => (${row}))));
+    claim('', () => db.rows.every((a, i) => db.rows.every((b, j) => a === b || i !== j)));`);
+  expect(findings).toEqual([]);
 });

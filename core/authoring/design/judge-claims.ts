@@ -15,6 +15,7 @@ import {
 } from '../../machines/program/design-protocol.ts';
 import type { ProcessHistory } from '../../machines/program/protocol.ts';
 import type { TraceRecord } from '../../trace/record.ts';
+import type { CanBeFalse } from '../sandbox/claim-results.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { ClaimResult, DesignDiagnostic } from './design.ts';
 import type { FieldHistory } from './field-history.ts';
@@ -26,6 +27,8 @@ export interface RunToJudge {
   history: FieldHistory;
   records: readonly TraceRecord[];
   endMs: number;
+  /** By index, the claims that pass by any truthy value, each with the value that it was first seen to return. */
+  truthyClaims: Map<number, string>;
 }
 
 export interface ClaimJudgement {
@@ -33,6 +36,7 @@ export interface ClaimJudgement {
   missing: MissingName[];
   /** What the claim threw, instead of being true or false. */
   error: DesignDiagnostic | undefined;
+  doubtfulValue: string | undefined;
 }
 
 interface TimedReading extends ClaimReading {
@@ -42,10 +46,26 @@ interface TimedReading extends ClaimReading {
 
 export function judgeClaim(run: RunToJudge, index: number): ClaimJudgement {
   const claim = run.claims[index]!;
-  const { holds, read, seq, atMs, missing, error, hasReadClock } =
+  const { holds, read, seq, atMs, missing, error, hasReadClock, doubtfulValue } =
     claim.kind === 'always' ? firstFailure(run, index) : finalReading(run, index);
   const when = seq === undefined ? {} : { seq, ...(atMs !== undefined && { atMs }) };
-  return { result: { claim, holds, read, ...when, ...(hasReadClock && { hasReadClock }) }, missing, error };
+  const truthyValue = run.truthyClaims.get(index);
+  const remarks = { ...(hasReadClock && { hasReadClock }), ...(truthyValue !== undefined && { truthyValue }) };
+  return { result: { claim, holds, read, ...when, ...remarks }, missing, error, doubtfulValue };
+}
+
+/**
+ * For the run as written. A claim that returns a truthy value is accepted, in this run and all others, if it can be false:
+ * its code says so, or it is false at some moment of this run.
+ */
+export function judgeWrittenClaim(run: RunToJudge, index: number, canBeFalse: () => CanBeFalse): ClaimJudgement {
+  const judgement = judgeClaim(run, index);
+  const byCode = judgement.doubtfulValue === undefined ? 'no' : canBeFalse();
+  if (byCode === 'no') return judgement;
+  run.truthyClaims.set(index, judgement.doubtfulValue!);
+  if (byCode === 'yes' || !isInvariant(run, index)) return judgeClaim(run, index);
+  run.truthyClaims.delete(index);
+  return judgement;
 }
 
 export const isInvariant = (run: RunToJudge, index: number): boolean => firstFailure(run, index).holds;
@@ -171,10 +191,15 @@ function claimReader(
     const timing = { seq: undefined, hasReadClock: summary?.hasReadClock ?? false };
     // A spread that adds fields is several times slower, and a search does this at every change of every run.
     for (const effect of effects)
-      if (effect.type === 'judged')
-        readings.push(Object.assign({}, withoutVacuousPass(run, claim, effect.reading), timing));
+      if (effect.type === 'judged') readings.push(Object.assign({}, interpret(run, claim, effect.reading), timing));
     return readings;
   };
+}
+
+function interpret(run: RunToJudge, claim: number, reading: ClaimReading): ClaimReading {
+  if (!run.truthyClaims.has(claim)) return withoutVacuousPass(run, claim, reading);
+  const { doubtfulValue, error: _, ...rest } = reading;
+  return doubtfulValue === undefined ? reading : { ...rest, holds: true };
 }
 
 /** Returning a stored value tests that it has arrived, which means nothing if the claim has returned one from the start. */
@@ -186,5 +211,6 @@ function withoutVacuousPass(
   if (reading.storedValue === undefined) return reading;
   const effects = runTurn(setup, { event: { type: 'judge', updates: [], claim, nowMs: preludeMs }, earlier: null });
   if (!effects.some((effect) => effect.type === 'judged' && effect.reading.storedValue !== undefined)) return reading;
-  return { ...reading, holds: false, error: { line: claims[claim]!.line, message: notBoolean(reading.storedValue) } };
+  const error = { line: claims[claim]!.line, message: notBoolean(reading.storedValue) };
+  return { ...reading, holds: false, error, doubtfulValue: reading.storedValue };
 }

@@ -1,10 +1,11 @@
-import { designNames, narrator } from '../../machines/program/design-protocol.ts';
+import { designNames, narrator, type EarlierRelease } from '../../machines/program/design-protocol.ts';
+import { canClaimBeFalse } from '../sandbox/claim-results.ts';
 import { ignoredCode, unrefWarning } from '../sandbox/ignored-code.ts';
 import { parseProgram } from '../sandbox/instrument.ts';
 import { ProgramError } from '../sandbox/program-error.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import { sourceNames } from '../sandbox/source-names.ts';
-import { SandboxedCase } from './design-case.ts';
+import { SandboxedCase, type LoadedCode } from './design-case.ts';
 import type { Design, DesignCase, DesignDiagnostic } from './design.ts';
 import { findingsOf, inCase, warningsOf } from './findings.ts';
 import { inspectCase } from './inspect-case.ts';
@@ -16,17 +17,24 @@ import { turnCache } from './turn-cache.ts';
  *
  * @param sandbox opened for a design, and used for no other.
  * @param source JavaScript, as `designJavaScript` gives it.
+ * @param release whose rules to follow, to open one of its traces. A run that fails is then no reason to refuse the design.
  * @throws {ProgramError} if the code has a mistake or exceeds a limit.
  */
-export function loadDesign(sandbox: Sandbox, source: string): Design {
+export function loadDesign(sandbox: Sandbox, source: string, release?: EarlierRelease): Design {
   const code = source.replace(/\r\n?/g, '\n');
   sandbox.load({ code }, [...designNames, 'setTimeout', 'setInterval', 'setImmediate']);
   const program = parseProgram(code, 'code', 'design');
-  const names = sourceNames(program);
   const ignored = ignoredCode(program);
-  const turns = turnCache(sandbox);
-  const load = (index: number): DesignCase =>
-    valid(new SandboxedCase(turns, names, index, () => inspectCase(sandbox, code, program, index)), ignored);
+  const loaded: LoadedCode = {
+    turns: turnCache(sandbox),
+    names: sourceNames(program),
+    canClaimBeFalse: (line) => canClaimBeFalse(program, line),
+    release,
+  };
+  function load(index: number): DesignCase {
+    const each = new SandboxedCase(loaded, index, () => inspectCase(sandbox, code, program, index));
+    return release ? each : valid(each, ignored);
+  }
   const first = load(0);
   const cases = [first, ...first.plan.cases.slice(1).map((_, index) => load(index + 1))];
   return {

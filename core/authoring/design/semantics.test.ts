@@ -1,15 +1,11 @@
 /** A design means what the same JavaScript and the same Redis commands mean, or its author is told. */
 
 import { describe, expect, test } from 'vitest';
-import type { ParticipantInput } from '../../machines/program/participant.ts';
-import { traceVersion } from '../../trace/record.ts';
-import { designActors } from './actors.ts';
 import { codeEffects } from './code-effects.ts';
 import { designOf } from './fixtures/design-of.ts';
+import { openTrace, simulatedTrace } from './fixtures/simulated-trace.ts';
 import { diagramOf, transcriptOf } from './fixtures/transcript.ts';
 import { drawsRandom } from './random-numbers.ts';
-import { firstAltered } from './real/replay-case.ts';
-import { simulateDesign } from './simulate-design.ts';
 
 const inA = (code: string) => `const a = participant('A'); const r = store('R');
 const b = participant('B', { ok: () => 'ok', busy() { throw { retryAfter: 5000 }; }, hang: () => sleep(Infinity) });
@@ -64,14 +60,29 @@ describe('a wait function', () => {
   ])('%s', async (_, code, logs) => expect(await logsOf(code)).toEqual(logs));
 
   test('replays from a trace that lists its results in advance', async () => {
-    const [each] = (await designOf(inA('await retry({ wait: (n) => n * 100 }, () => b.busy()).catch(() => {});')))
-      .cases;
-    const { runTurn } = each.freshActors()['a/code']!.input as ParticipantInput;
-    const actors = designActors(each.plan, 0, (setup, history) => runTurn({ ...setup, isLegacyReplay: true }, history));
-    const { records } = simulateDesign(each.plan, actors, [], {});
-    expect(JSON.stringify(records)).toContain('"delaysMs":[100,200]');
-    expect(firstAltered(each, traceVersion, records)).toBe(-1);
-    expect(firstAltered(each, traceVersion, each.asWritten.records)).toBe(-1);
+    const source = inA('await retry({ wait: (n) => n * 100 }, () => b.busy()).catch(() => {});');
+    const trace = await simulatedTrace(source, '0.6.0');
+    expect(JSON.stringify(trace)).toContain('"delaysMs":[100,200]');
+    expect(await openTrace(trace)).toMatchObject({ real: { findings: [] } });
+    expect(await openTrace(await simulatedTrace(source))).toMatchObject({ real: { findings: [] } });
+  });
+
+  test.each([
+    ['(n, baseMs = 200) => baseMs * n', 200],
+    ['(n, isUrgent = false) => (isUrgent ? 1 : 200)', 200],
+    ['(n, options = { baseMs: 200 }) => options.baseMs', 200],
+    ['function (n, unit = "ms") { return 200 + unit; }', 200],
+    ['(n, { baseMs = 200 } = {}) => baseMs', 200],
+    ['(n, error, factor = 2) => error.retryAfter * factor', 10_000],
+    ['(n, error = {}) => error.retryAfter ?? 1', 5000],
+    ['(n, error = null) => error?.retryAfter ?? 1', 5000],
+    ['(n, { retryAfter = 1 } = {}) => retryAfter', 5000],
+    ['(n = 1, error) => error.retryAfter', 5000],
+    ['(...all) => all[1].retryAfter', 5000],
+    ['function () { return arguments[1].retryAfter; }', 5000],
+  ])('gets the error only if it has a parameter for it: %s', async (wait, ms) => {
+    const code = `await retry({ tries: 2, wait: ${wait} }, ${timed('b.busy()')}).catch(() => {});`;
+    expect(await logsOf(code)).toEqual(['0', String(ms + 2)]);
   });
 
   test('is drawn, and is no random number', async () => {

@@ -10,6 +10,7 @@ import {
   type QuickJSWASMModule,
   type SuccessOrFail,
 } from 'quickjs-emscripten-core';
+import { designLimits } from '../../machines/program/design-protocol.ts';
 import {
   programLimits,
   type ExceededLimit,
@@ -70,6 +71,7 @@ export class Sandbox {
   /** Lets the host time each turn. It may throw a ProgramError. */
   aroundTurn = <T>(turn: () => T): T => turn();
   readonly #kind: ProgramKind;
+  readonly #maxPolls: number;
   readonly #context: QuickJSContext;
   readonly #guest: Record<GuestExport, QuickJSHandle>;
   /** A machine's context has only its history. The live process is a cache, which is rebuilt from that if needed. */
@@ -80,9 +82,10 @@ export class Sandbox {
 
   constructor(quickJs: QuickJSWASMModule, guest: string, kind: ProgramKind) {
     this.#kind = kind;
+    this.#maxPolls = (kind === 'design' ? designLimits : programLimits).pollsPerTurn;
     const runtime = quickJs.newRuntime();
     runtime.setMaxStackSize(programLimits.stackBytes);
-    runtime.setInterruptHandler(() => ++this.#polls > programLimits.pollsPerTurn);
+    runtime.setInterruptHandler(() => ++this.#polls > this.#maxPolls);
     this.#context = runtime.newContext();
     const module = this.#context.evalCode(guest, 'guest', { type: 'module' }).unwrap();
     const handles = guestExports.map((name) => [name, this.#context.getProp(module, name)]);
@@ -185,7 +188,7 @@ export class Sandbox {
   }
 
   #unwrap<T>(result: SuccessOrFail<T, QuickJSHandle>): T {
-    if (this.#polls <= programLimits.pollsPerTurn) return this.#context.unwrapResult(result);
+    if (this.#polls <= this.#maxPolls) return this.#context.unwrapResult(result);
     this.#polls = 0;
     throw this.#refusal('pollsPerTurn', 'This takes too long to compute.', Number(this.#read('currentLine')));
   }

@@ -3,7 +3,7 @@
  * factory for the accessors of each object literal, so only the variables that they capture need packing.
  */
 
-import { perProcess } from './process.ts';
+import { perProcess, running } from './process.ts';
 
 type Getter = (this: unknown) => unknown;
 type Setter = (this: unknown, value: unknown) => void;
@@ -13,6 +13,8 @@ interface CapturedVariables {
   /** The index of its factory. */
   literal: number;
   captured: unknown[];
+  /** What the getter returns now, if copies of those variables would lack their methods. Claims read this instead. */
+  result?: [unknown];
 }
 
 /** In order of preference: a factory's arguments, functions that every process has declared, or only its present value. */
@@ -58,7 +60,24 @@ export function capturedBy(get: Getter): CapturedVariables | undefined {
   }
 }
 
+/** Adds no result if the getter throws, or reads the clock: that result would be out of date when a claim reads it. */
+export function withResult(variables: CapturedVariables, owner: object, get: Getter): CapturedVariables {
+  const process = running();
+  const { points } = process.counts;
+  const { line, mistake } = process;
+  try {
+    const result = get.call(owner);
+    return process.counts.points === points ? { ...variables, result: [result] } : variables;
+  } catch {
+    return variables;
+  } finally {
+    Object.assign(process, { line, mistake });
+  }
+}
+
 export function defineAccessor(owner: object, key: string, content: AccessorContent): void {
+  const result = 'literal' in content && running().stage === 'judging' && content.result;
+  if (result) return defineAccessor(owner, key, { value: result[0] });
   const accessor = 'literal' in content ? recreate(owner, key, content) : content;
   Object.defineProperty(owner, key, accessor as PropertyDescriptor);
 }

@@ -25,12 +25,29 @@ const numberOf = (value: unknown): number =>
 
 const isData = (value: unknown): value is object => typeof value === 'object' && value !== null && !idOf(value);
 
+/** A claim may compare every row with every other, so each answer is computed once in a reading. */
+function oncePerReading<T>(compute: (object: object) => T): (object: object) => T {
+  let reading: object | undefined;
+  let known = new Map<object, T>();
+  return (object) => {
+    if (reading !== running().reading) known = new Map();
+    reading = running().reading;
+    if (!known.has(object)) known.set(object, compute(object));
+    return known.get(object)!;
+  };
+}
+
+const contentOf = oncePerReading(packGraph);
+
+const holderOf = oncePerReading((object) =>
+  [...participants().values()].find(({ fields }) => valuesIn(fields.held()).has(object)),
+);
+
 /** Every message is a copy, so `===` is false even for what the author thinks of as one object. */
 function assertNoCopies(left: object, right: object): void {
-  if ((isConstant(left) && isConstant(right)) || packGraph(left) !== packGraph(right)) return;
-  const [one, other] = [left, right].map((object) =>
-    [...participants().values()].find(({ fields }) => valuesIn(fields.held()).has(object)),
-  );
+  if ((isConstant(left) && isConstant(right)) || contentOf(left) !== contentOf(right)) return;
+  const one = holderOf(left);
+  const other = holderOf(right);
   const holder = isConstant(left) ? other : isConstant(right) ? one : undefined;
   if (holder)
     throw new TypeError(

@@ -1,6 +1,6 @@
 /** Each process has its own copy of the top level's variables. If one changed, neither claims nor others would see it. */
 
-import { idOf, packConstant, packGraph, prototypes } from './pack.ts';
+import { declaredClasses, idOf, packConstant, packGraph, prototypes } from './pack.ts';
 import { perProcess, running } from './process.ts';
 
 interface Variable {
@@ -50,7 +50,9 @@ export function sealVariables(): void {
     running().line = variable.line;
     const value = variable.read();
     Object.assign(variable, { value, json: contentOf(value, packConstant) });
-    if (typeof value === 'function' && value.prototype) prototypes().set(value.name, value.prototype as object);
+    if (typeof value !== 'function' || !value.prototype) continue;
+    prototypes().set(value.name, value.prototype as object);
+    declaredClasses().add(value);
   }
   watched().variables = watched().variables.filter(({ isConstant, json }) => !isConstant || json !== undefined);
 }

@@ -7,7 +7,7 @@ import { formatValue, labelOf } from './labels.ts';
 import { participants } from './participant.ts';
 import { emitEffect, emptyReading, perProcess, running, type DesignProcess } from './process.ts';
 import { sweep } from './sweep.ts';
-import { verdictOf } from './verdict.ts';
+import { DoubtfulResult, verdictOf } from './verdict.ts';
 
 /** By case, a process that has judged before. Starting one costs far more than a reading. */
 const spareJudges = new Map<number, DesignProcess>();
@@ -59,9 +59,9 @@ export function evaluate(index: number, isTimed = false): ClaimReading {
   process.line = line;
   try {
     const result = test();
-    const verdict = verdictOf(result, test);
     assertVariablesUnchanged();
     if (values.size === 0) assertReadsNoFirstValue(test);
+    const verdict = verdictOf(result, test);
     return { ...verdict, read: !result || kind === 'bug' ? describeValues() : '', missing, participants: [...touched] };
   } catch (thrown) {
     return {
@@ -70,6 +70,7 @@ export function evaluate(index: number, isTimed = false): ClaimReading {
       missing,
       participants: [...touched],
       error: describeError(thrown instanceof Error ? thrown : new Error(labelOf(thrown))),
+      ...(thrown instanceof DoubtfulResult && { doubtfulValue: thrown.what }),
     };
   } finally {
     delete process.mistake;

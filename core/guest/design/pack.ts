@@ -4,7 +4,8 @@
  */
 
 import { intended } from '../errors.ts';
-import { capturedBy, defineAccessor, getterOf, setterOf, type AccessorContent } from './accessors.ts';
+import { capturedBy, defineAccessor, getterOf, setterOf, withResult, type AccessorContent } from './accessors.ts';
+import { Cause } from './causes.ts';
 import { perProcess, running } from './process.ts';
 
 export const notAwaited = 'This uses the result of a call before it has arrived. Put await before the call';
@@ -16,6 +17,9 @@ export const idOf = (value: unknown): string | undefined => (value as { [idKey]?
 
 /** The prototypes of the author's classes, by name. */
 export const prototypes = perProcess(() => new Map<string, object>());
+
+/** Those of the top level, which every process has. */
+export const declaredClasses = perProcess(() => new Set<unknown>());
 
 export const packedPromises = perProcess(() => new Set<unknown>());
 
@@ -101,7 +105,34 @@ interface Graph {
 
 const maxDepth = { tree: 24, graph: 60 };
 
+/** A tagged value's content lies up to this much deeper than the value. */
+const tagDepth = 2;
+
+/** The error's cause that is being packed, if any. */
+let cause: Cause | undefined;
+
+function encodeCause(marked: Cause, depth: number, graph: Graph | undefined): unknown {
+  cause = marked;
+  try {
+    return encode(marked.value, depth, graph);
+  } finally {
+    cause = undefined;
+  }
+}
+
+/** @returns whether packing it would fail, or would tie it to this process. */
+function isLeftOut(from: Cause, value: unknown, depth: number, graph: Graph | undefined): boolean {
+  if (typeof value === 'function') return !graph || !declaredFunctions().includes(value);
+  if (typeof value !== 'object' || value === null) return typeof value === 'symbol';
+  if (idOf(value)) return false;
+  if (value instanceof Promise || isOpaque(value)) return true;
+  const isTagged = !Array.isArray(value) && (!isPlain(value) || '$$' in value);
+  if (depth + (isTagged ? tagDepth : 0) >= (graph ? maxDepth.graph : maxDepth.tree)) return true;
+  return !graph && from.closesCycle(value, depth);
+}
+
 function encode(value: unknown, depth: number, graph: Graph | undefined): unknown {
+  if (cause && isLeftOut(cause, value, depth, graph)) return { $$: 'undefined' };
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -113,6 +144,7 @@ function encode(value: unknown, depth: number, graph: Graph | undefined): unknow
     case 'symbol':
       throw new TypeError('A symbol can’t be stored or sent. Use a string');
     case 'object':
+      if (value instanceof Cause) return encodeCause(value, depth, graph);
       return value && encodeObject(value, depth + 1, graph);
     case 'function':
       return encodeFunction(value);
@@ -158,16 +190,44 @@ function encodeObject(value: object, depth: number, graph: Graph | undefined): u
 function accessorContent(owner: object, key: string): AccessorContent {
   const get = getterOf(owner, key)!;
   const captured = declaredFunctions().includes(get) ? undefined : capturedBy(get);
-  if (captured) return captured;
+  if (captured)
+    return running().setup.release || !reachesLocalCode(captured.captured)
+      ? captured
+      : withResult(captured, owner, get);
   const isDeclared = encodeFunction(get).$$ === 'declared';
   return isDeclared ? { get, set: setterOf(owner, key) } : { value: get.call(owner) };
 }
 
+/** Whether any of these holds a function, or has a class, that other processes lack. It calls no getter. */
+function reachesLocalCode(roots: unknown[]): boolean {
+  const values = new Set(roots);
+  for (const value of values) {
+    if (typeof value === 'function' && !declaredFunctions().includes(value)) return true;
+    if (typeof value !== 'object' || value === null || idOf(value) || isConstant(value)) continue;
+    if (!isPlain(value) && isLocalClass(value.constructor)) return true;
+    const members = value instanceof Map ? [...value.values()] : value instanceof Set ? [...value] : [];
+    for (const member of members) values.add(member);
+    for (const key of Object.keys(value)) if (!getterOf(value, key)) values.add(Reflect.get(value, key));
+  }
+  return false;
+}
+
+const isLocalClass = (constructor: unknown): boolean =>
+  !declaredClasses().has(constructor) && String(constructor).startsWith('class');
+
+function isPlain(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === Object.prototype || prototype === null;
+}
+
+function isOpaque(value: object): boolean {
+  if (isPlain(value)) return false;
+  return value instanceof WeakMap || value instanceof WeakSet || ('next' in value && Symbol.toStringTag in value);
+}
+
 function tagOf(value: object, keepsAccessors: boolean): Tagged | undefined {
   if (idOf(value)) return { $$: 'participant', of: idOf(value) };
-  const prototype = Object.getPrototypeOf(value) as object | null;
-  if (prototype === Object.prototype || prototype === null)
-    return '$$' in value ? { $$: 'object', of: Object.entries(value) } : undefined;
+  if (isPlain(value)) return '$$' in value ? { $$: 'object', of: Object.entries(value) } : undefined;
   if (value instanceof Promise) {
     packedPromises().add(value);
     return { $$: 'promise' };
@@ -177,12 +237,12 @@ function tagOf(value: object, keepsAccessors: boolean): Tagged | undefined {
   if (value instanceof Date) return { $$: 'date', of: value.getTime() };
   if (value instanceof Uint8Array) return { $$: 'bytes', of: [...value] };
   if (value instanceof RegExp) return { $$: 'regExp', of: [value.source, value.flags] };
-  if (value instanceof WeakMap || value instanceof WeakSet || ('next' in value && Symbol.toStringTag in value))
+  if (isOpaque(value))
     throw new TypeError(
       'Claims can’t see inside a generator or a weak collection. Use a counter, a Map or a Set in a field',
     );
   const name = (value.constructor as { name: string } | undefined)?.name ?? '';
-  prototypes().set(name, prototype);
+  prototypes().set(name, Object.getPrototypeOf(value) as object);
   return { $$: value instanceof Error ? 'error' : 'instance', of: [name, instanceFields(value, keepsAccessors)] };
 }
 
@@ -196,8 +256,12 @@ function instanceFields(instance: object, keepsAccessors: boolean): object {
   }
   if (!(instance instanceof Error)) return fields;
   Object.assign(fields, { name: instance.name, message: instance.message });
-  if (running().setup.isLegacyReplay) return fields;
-  for (const key of ['cause', 'errors']) if (Object.hasOwn(instance, key)) fields[key] = Reflect.get(instance, key);
+  const { release } = running().setup;
+  if (release === '0.6.0') return fields;
+  for (const key of ['cause', 'errors'].filter((each) => Object.hasOwn(instance, each))) {
+    const value: unknown = Reflect.get(instance, key);
+    fields[key] = release || cause ? value : new Cause(value);
+  }
   return fields;
 }
 
@@ -210,7 +274,7 @@ function counted(json: string): string {
 export const pack = (value: unknown): string => counted(JSON.stringify(encode(value, 0, undefined)));
 
 function graphJson(value: unknown, graph: Graph): string {
-  return JSON.stringify(encode(value, 0, running().setup.isLegacyReplay ? undefined : graph));
+  return JSON.stringify(encode(value, 0, running().setup.release === '0.6.0' ? undefined : graph));
 }
 
 export const packGraph = (value: unknown): string =>
@@ -240,7 +304,7 @@ export function packFields(fields: readonly [string, unknown][], lastName: strin
   const packed = new Map<string, string>();
   const objects: [string, unknown][] = [];
   for (const field of fields) {
-    if (typeof field[1] !== 'object' || running().setup.isLegacyReplay) packed.set(field[0], pack(field[1]));
+    if (typeof field[1] !== 'object' || running().setup.release === '0.6.0') packed.set(field[0], pack(field[1]));
     else objects.push(field);
   }
   if (objects.length === 1) packed.set(objects[0]![0], counted(graphJson(objects[0]![1], fieldGraph(undefined))));

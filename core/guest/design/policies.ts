@@ -90,7 +90,8 @@ export function giveWait(to: string): void {
   const [call, state] = [...policies().calls].find(([, each]) => each.to === to)!;
   process.line = state.line;
   try {
-    const time = inScope(state.scope, () => state.wait!(state.attempt, state.result));
+    const given = takesError(state.wait!) ? [state.attempt, state.result] : [state.attempt];
+    const time = inScope(state.scope, () => state.wait!(...given));
     process.line = state.line;
     emitEffect({ type: 'drawn', to, draw: parseDelay(time) });
   } catch (error) {
@@ -100,6 +101,17 @@ export function giveWait(to: string): void {
     process.pending.get(call)!({ type: 'settled', outcome: { error: 'thrown' }, nowMs: process.nowMs });
     process.pending.delete(call);
   }
+}
+
+/** Parameters such as `(n, error = {})`, `(n = 1, { retryAfter })` and `(...all)`, which a function's `length` leaves out. */
+const uncountedError =
+  /^[^(=]*\((?:\s*\.\.\.|[^,()]+,\s*(?:\.\.\.|(?:[\w$]+|\{[^}]*\})\s*(?:=\s*(?:\{\s*\}|null|undefined)\s*)?[,)]))/;
+
+/** A second parameter with a default of its own, as in `(n, baseMs = 200)`, isn't meant for the error. */
+function takesError(wait: AuthorFunction): boolean {
+  if (wait.length >= 2 || running().setup.release === '0.7.0') return true;
+  const source = String(wait);
+  return uncountedError.test(source) || /\barguments\b/.test(source);
 }
 
 export function retry(options: unknown, given: unknown): Promise<unknown> {
@@ -135,7 +147,7 @@ function waitsOf(options: Record<string, unknown>, tries: number): Pick<RetrySet
   if (typeof wait !== 'function') return { backoff: backoffOf(options) };
   if ((factor ?? maxWait ?? jitter) !== undefined)
     throw new TypeError('If wait is a function, give no factor, maxWait or jitter');
-  if (!running().setup.isLegacyReplay) return { backoff: { kind: 'none' }, asksForWaits: true };
+  if (running().setup.release !== '0.6.0') return { backoff: { kind: 'none' }, asksForWaits: true };
   const delaysMs = Array.from({ length: tries - 1 }, (_, index) => parseTime((wait as AuthorFunction)(index + 1)));
   return { backoff: { kind: 'listed', delaysMs } };
 }

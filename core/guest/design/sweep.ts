@@ -35,12 +35,16 @@ export function sweep(sinceMs: number, evaluate: () => ClaimReading): ClaimReadi
     for (const [before, after] of timeline.periods()) probe(timeline, before, after);
     timeline.refine();
   }
-  const turns = timeline.periods().filter(([before, after]) => before.reading.holds !== after.reading.holds);
+  const turns = timeline.periods().filter(([before, after]) => !isSameVerdict(before, after));
   const samples = new Set([...turns.map(([, after]) => after), last]);
   const participants = [
     ...new Set([last, ...timeline.periods().flat()].flatMap(({ reading }) => reading.participants)),
   ];
   return [...samples].map(({ atMs, reading }) => ({ ...reading, participants, atMs }));
+}
+
+function isSameVerdict({ reading: one }: Sample, { reading: other }: Sample): boolean {
+  return one.holds === other.holds && (one.doubtfulValue === undefined) === (other.doubtfulValue === undefined);
 }
 
 /** `Date.now()` counts whole milliseconds. */
@@ -96,7 +100,7 @@ class Timeline {
 function changeBetween(before: Sample, after: Sample): number | undefined {
   const turned = before.gaps.findIndex((gap, index) => !Object.is(Math.sign(gap), Math.sign(after.gaps[index]!)));
   if (turned >= 0) return before.gaps[turned]! / (before.gaps[turned]! - after.gaps[turned]!);
-  return before.gaps.length === after.gaps.length && before.reading.holds === after.reading.holds ? undefined : NaN;
+  return before.gaps.length === after.gaps.length && isSameVerdict(before, after) ? undefined : NaN;
 }
 
 /** Unless the claim is linear in this period, samples it all over, and at the instants that the fields hold. */

@@ -1,9 +1,10 @@
 import type { Design } from '../../authoring/design/design.ts';
 import { designSequence } from '../../authoring/design/diagram/design-sequence.ts';
 import { loadDesign } from '../../authoring/design/load-design.ts';
-import { judgeRealDesign } from '../../authoring/design/real/judge-real-design.ts';
+import { openRealDesign } from '../../authoring/design/real/open-real-design.ts';
 import { realPlanOf } from '../../authoring/design/real/real-plan.ts';
 import { searchDesign } from '../../authoring/design/search/search-design.ts';
+import type { EarlierRelease } from '../../machines/program/design-protocol.ts';
 import type { ProcessHistory, ProgramEffect } from '../../machines/program/protocol.ts';
 import { designJavaScript } from '../../authoring/sandbox/design-javascript.ts';
 import type { Sandbox } from '../../authoring/sandbox/sandbox.ts';
@@ -30,12 +31,12 @@ export async function answerRequest(request: DesignRequest): Promise<object> {
   try {
     if (request.type === 'search') return nextSlice((last.search ??= searchDesign(last.design, request.options)));
     if (request.type === 'turn') return takeTurn(request);
+    if (request.type === 'judge') {
+      const opened = await openRealDesign((release) => openDesign(request.code, release), request.trace);
+      return 'altered' in opened ? opened : { ...reportDesign(opened.real), comparison: opened.real.comparison };
+    }
     const design = await openDesign(request.code);
     if (request.type === 'plan') return design.cases.map(({ asWritten }) => realPlanOf(asWritten));
-    if (request.type === 'judge') {
-      const real = judgeRealDesign(design, request.trace);
-      return 'altered' in real ? real : { ...reportDesign(real), comparison: real.comparison };
-    }
     last = { design };
     return reportDesign(design);
   } catch (error) {
@@ -44,7 +45,7 @@ export async function answerRequest(request: DesignRequest): Promise<object> {
   }
 }
 
-async function openDesign(code: string): Promise<Design> {
+async function openDesign(code: string, release?: EarlierRelease): Promise<Design> {
   sandbox = await openDesignSandbox();
   sandbox.aroundTurn = (turn) => {
     if (computedMs() < computeLimitMs) return watchedStep(turn);
@@ -53,7 +54,7 @@ async function openDesign(code: string): Promise<Design> {
       'code',
     );
   };
-  return loadDesign(sandbox, await designJavaScript(code));
+  return loadDesign(sandbox, await designJavaScript(code), release);
 }
 
 function takeTurn({ number, earlier, setup, event }: DesignRequest & { type: 'turn' }): ProgramEffect[] {

@@ -3,7 +3,7 @@
  * interrupt a loop inside one of its built-in functions.
  */
 import type { DesignDiagnostic } from '../../authoring/design/design.ts';
-import type { AlteredTrace } from '../../authoring/design/real/judge-real-design.ts';
+import type { AlteredTrace } from '../../authoring/design/real/open-real-design.ts';
 import type { RealPlan } from '../../authoring/design/real/real-plan.ts';
 import type { DesignSearchOptions } from '../../authoring/design/search/search-design.ts';
 import type { ParticipantEffect, RunDesignTurn } from '../../machines/program/design-protocol.ts';

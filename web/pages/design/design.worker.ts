@@ -6,6 +6,7 @@ import { designJavaScript } from '../../../core/authoring/sandbox/design-javascr
 import { ProgramError } from '../../../core/authoring/sandbox/program-error.ts';
 import { openSandbox, type Sandbox } from '../../../core/authoring/sandbox/sandbox.ts';
 import type { Design } from '../../../core/authoring/design/design.ts';
+import type { LoadDesign } from '../../../core/authoring/design/real/open-real-design.ts';
 import { readDesign } from '../../../core/embedding/fence/design-spec.ts';
 import { compileQuickJs } from '../../sandbox/compile-quickjs.ts';
 import { onJob } from '../../worker.ts';
@@ -39,10 +40,11 @@ onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, options, trace }, r
     // A slow download of the type stripper isn't the design's running time.
     const javascript = await designJavaScript(readDesign(code).text);
     reply({ is: 'started' });
-    const design = loadDesign(sandbox, javascript);
-    if (real) reply(real.realReply(design, trace));
-    else if (is === 'draw') reply(writtenReply(design));
-    else search(design, options, reply);
+    if (real) {
+      const load: LoadDesign = async (release) => loadDesign(release ? await open() : sandbox, javascript, release);
+      reply(await real.realReply(load, trace));
+    } else if (is === 'draw') reply(writtenReply(loadDesign(sandbox, javascript)));
+    else search(loadDesign(sandbox, javascript), options, reply);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     reply({ is: 'mistake', message: error.message, line: error.line });

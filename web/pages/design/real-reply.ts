@@ -1,6 +1,5 @@
 import type { Comparison } from '../../../core/analysis/check/comparison.ts';
-import type { Design } from '../../../core/authoring/design/design.ts';
-import { judgeRealDesign } from '../../../core/authoring/design/real/judge-real-design.ts';
+import { openRealDesign, type LoadDesign } from '../../../core/authoring/design/real/open-real-design.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { writtenReply, type MistakeReply, type WrittenReply } from './replies.ts';
 
@@ -11,8 +10,9 @@ export interface RealReply {
   comparison: Comparison;
 }
 
-export function realReply(design: Design, trace: Trace): RealReply | MistakeReply {
-  const real = judgeRealDesign(design, trace);
-  if ('altered' in real) return { is: 'mistake', message: real.altered };
+export async function realReply(load: LoadDesign, trace: Trace): Promise<RealReply | MistakeReply> {
+  const opened = await openRealDesign(load, trace);
+  if ('altered' in opened) return { is: 'mistake', message: opened.altered };
+  const { design, real } = opened;
   return { is: 'real', real: writtenReply(design, real), simulated: writtenReply(design), comparison: real.comparison };
 }

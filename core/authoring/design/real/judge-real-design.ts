@@ -8,21 +8,13 @@ import { falseClaim, findingsOf, inCase, warningsOf } from '../findings.ts';
 import { compareCase, joinComparisons } from './compare-cases.ts';
 import { splitCases, withOneServer } from './design-trace.ts';
 import { judgeRealCase, type RealCase } from './judge-real-case.ts';
-import { firstAltered } from './replay-case.ts';
 
 export interface RealDesign extends Design<RealCase> {
   comparison: Comparison;
 }
 
-export interface AlteredTrace {
-  /** A clause that says what is wrong with it. */
-  altered: string;
-}
-
-/** @param design loaded from the code in the trace's header. @throws {ProgramError} */
-export function judgeRealDesign(design: Design, trace: Trace): RealDesign | AlteredTrace {
-  const altered = alterationOf(design, trace);
-  if (altered !== undefined) return { altered };
+/** @param design loaded from the code in the trace's header. It must produce the trace's records. @throws {ProgramError} */
+export function judgeRealDesign(design: Design, trace: Trace): RealDesign {
   const { header } = trace;
   const parts = splitCases(trace.records);
   const cases = design.cases.map((each, index) => judgeRealCase(each, (parts[index] ?? []).map(withOneServer)));
@@ -44,22 +36,6 @@ export function judgeRealDesign(design: Design, trace: Trace): RealDesign | Alte
     comparison: joinComparisons(cases.map((each, index) => compareCase(each, { header, records: parts[index] ?? [] }))),
   };
 }
-
-function alterationOf({ cases }: Design, { header, records }: Trace): string | undefined {
-  if (records.at(-1)?.kind !== 'end')
-    return `it was cut short after ${records.length} records; a complete trace ends with a record of kind "end"`;
-  let firstSeq = 0;
-  for (const [index, part] of splitCases(records).entries()) {
-    const source = cases[index];
-    const at =
-      source && part[0]!.kind === 'step' ? firstAltered(source, header.version, part) : isUnstarted(part) ? -1 : 0;
-    if (at >= 0) return `its design does not produce record ${firstSeq + at}; the trace was altered`;
-    firstSeq += part.length;
-  }
-  return undefined;
-}
-
-const isUnstarted = ([first]: Trace['records']): boolean => first?.kind === 'end' && first.why === 'stopped';
 
 function realFindings(each: RealCase, line: number): DesignFinding[] {
   const { error, claims } = each.asWritten;

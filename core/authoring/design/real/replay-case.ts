@@ -2,16 +2,24 @@ import type { Actors } from '../../../kernel/actor.ts';
 import { replayer } from '../../../kernel/replay.ts';
 import { ProgramError } from '../../sandbox/program-error.ts';
 import { isSameJson } from '../../../trace/ndjson.ts';
-import type { TraceRecord, Typed } from '../../../trace/record.ts';
-import type { DesignCase } from '../design.ts';
+import type { Trace, TraceRecord, Typed } from '../../../trace/record.ts';
+import type { Design } from '../design.ts';
+import { splitCases } from './design-trace.ts';
 
-/** Runs the code again on the recorded events. @returns the index of the first record that it doesn't produce, or -1. */
-export function firstAltered(source: DesignCase, version: string, records: readonly TraceRecord[]): number {
-  const altered = firstMismatch(source.freshActors(false), version, records);
-  // A trace's header doesn't say which release wrote it.
-  const legacy = altered < 0 ? altered : firstMismatch(source.freshActors(true), version, records);
-  return legacy < 0 ? legacy : Math.max(altered, legacy);
+/** Runs the code again on the recorded events. @returns the `seq` of the first record that it doesn't produce, if any. */
+export function firstAltered({ cases }: Design, { header, records }: Trace): number | undefined {
+  let firstSeq = 0;
+  for (const [index, part] of splitCases(records).entries()) {
+    const source = cases[index];
+    const hasRun = source && part[0]!.kind === 'step';
+    const at = hasRun ? firstMismatch(source.freshActors(), header.version, part) : isUnstarted(part) ? -1 : 0;
+    if (at >= 0) return firstSeq + at;
+    firstSeq += part.length;
+  }
+  return undefined;
 }
+
+const isUnstarted = ([first]: readonly TraceRecord[]): boolean => first?.kind === 'end' && first.why === 'stopped';
 
 function firstMismatch(actors: Actors, version: string, records: readonly TraceRecord[]): number {
   const replay = replayer(actors, version);
