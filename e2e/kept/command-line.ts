@@ -1,5 +1,6 @@
 /** Stored traces, logs and command lines, given to `zootrope`. `runs.json` names the release's files, or unpacked traces. */
 import { writeFileSync } from 'node:fs';
+import { extname } from 'node:path';
 import { fieldsOf, setOf } from './compare.ts';
 import type { Probe } from './probe.ts';
 import { jsonOf, type Ended, type Project } from './project.ts';
@@ -40,8 +41,8 @@ async function runCommand(project: Project, args: readonly string[]): Promise<Ob
   const [command, operand = ''] = args;
   if (command === 'figure') return drawingOf(await project.zootrope(args));
   const ended = await project.zootrope([...args, '--json']);
-  if (command === 'break') return operand.endsWith('.js') ? designSearchOf(project, operand, ended) : searchOf(ended);
-  return command === 'run' && !/\.(txt|js)$/.test(operand) ? verdictsOf(ended) : reportOf(ended);
+  if (command === 'break') return /\.[jt]s$/.test(operand) ? designSearchOf(project, operand, ended) : searchOf(ended);
+  return command === 'run' && !/\.(txt|js|ts)$/.test(operand) ? verdictsOf(ended) : reportOf(ended);
 }
 
 function drawingOf({ exit, stdout, said }: Ended): Observation {
@@ -79,7 +80,8 @@ async function checkTrace(project: Project, name: string): Promise<Observation> 
 /** A claim's id and verdict are promised; its words may change. */
 function verdictsOf(ended: Ended): Observation {
   const { exit, stdout, said } = ended;
-  if ((exit !== 0 && exit !== 1) || stdout === '') return { opens: false, said };
+  // The trace of a real run that wasn't tested gives 3.
+  if ((exit !== 0 && exit !== 1 && exit !== 3) || stdout === '') return { opens: false, said };
   const report = jsonOf(ended) as { claims: { id: string; statement: string; verdict: string }[] };
   const claims = report.claims.map(({ id, statement, verdict }) => ({ id, statement, verdict }));
   return {
@@ -98,8 +100,9 @@ function searchOf(ended: Ended): Observation {
 /** Any counterexample will do, as long as its lines reproduce the failure. */
 async function designSearchOf(project: Project, file: string, ended: Ended): Promise<Observation> {
   const report = jsonOf(ended) as { harm: string | null; add: string[] };
-  writeFileSync(project.path('with-added-lines.js'), project.read(file) + report.add.join('\n'));
-  const { expect } = jsonOf(await project.zootrope('run with-added-lines.js --json')) as Judged;
+  const copy = `with-added-lines${extname(file)}`;
+  writeFileSync(project.path(copy), project.read(file) + report.add.join('\n'));
+  const { expect } = jsonOf(await project.zootrope(`run ${copy} --json`)) as Judged;
   return { exit: ended.exit, hasHarm: report.harm !== null, withWhatItAdds: expect, fields: fieldsOf(report) };
 }
 
