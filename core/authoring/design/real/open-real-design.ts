@@ -11,7 +11,7 @@ import { judgeRealDesign, type RealDesign } from './judge-real-design.ts';
 import { firstAltered } from './replay-case.ts';
 import { storyEventsIn } from './story.ts';
 
-export interface OpenedTrace {
+export interface OpenedRealDesign {
   /** Simulated by the rules that the trace was recorded under. */
   design: Design;
   real: RealDesign;
@@ -29,7 +29,7 @@ export type LoadDesign = (release?: EarlierRelease) => Promise<Design>;
 type Replay = { design: Design; alteredAt: number | undefined };
 
 /** @throws {ProgramError} if no release can run the design. */
-export async function openRealDesign(load: LoadDesign, trace: Trace): Promise<OpenedTrace | AlteredTrace> {
+export async function openRealDesign(load: LoadDesign, trace: Trace): Promise<OpenedRealDesign | AlteredTrace> {
   const { records } = trace;
   if (records.at(-1)?.kind !== 'end')
     return {
