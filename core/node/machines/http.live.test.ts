@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { get, type ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { inspect } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { createActor, toPromise } from 'xstate';
@@ -209,6 +210,14 @@ test.for<
   ['logs its options', (url, init) => (log(init), fetch(url, init)), [{ requestId: 'r-1' }]],
   ['logs standard options', (url, init) => (log(init), fetch(url, init)), [{ priority: 'high' }]],
   ['logs them, and passes on only some', (url, init) => (log(init), fetch(url)), [{ headers: {}, requestId: 'r-1' }]],
+  ['makes a cache key of them', (url, init) => (log([url, init]), fetch(url)), [{ integrity: 'sha256-abc' }]],
+  ['logs a copy of them', (url, init) => (log({ url, ...init }), fetch(url)), [{ next: { revalidate: 5 } }]],
+  [
+    'clones them through JSON',
+    (url, init) => fetch(url, JSON.parse(log(init)) as RequestInit),
+    [{ priority: 'low', referrerPolicy: 'no-referrer' }],
+  ],
+  ['prints them, and passes them on', (url, init) => (inspect(init), log(init), fetch(url, init)), [{ tenant: 'a' }]],
   ['has a third parameter', (url, init, _log) => fetch(url, { ...init }), [{ tenant: 'acme' }, console]],
   ['has a third parameter, which is left out', (url, init, _log) => fetch(url, init), [{ tenant: 'acme' }]],
 ])('a GET is retried and hedged if the function %s', async ([, send, args]) => {
@@ -242,4 +251,18 @@ test.for([503, reset])('a body that a function hands on as JSON is sent once (%#
   const send = (to: string, order: object) => write(to, JSON.stringify(order));
   await Promise.allSettled([retry(http(send), atOnce)(url, { amount: 5 })]);
   expect(bodies).toEqual(['{"amount":5}']);
+});
+
+const writeTo = (to: string, body: string) => fetch(to, { ...post, body });
+
+test.for<[string, (to: string, order: object) => Promise<Response>, object]>([
+  ['has an option’s name beside others', (to, order) => writeTo(to, log(order)), { priority: 'high', title: 'Fire' }],
+  ['has an option’s name, but not its value', (to, order) => writeTo(to, log(order)), { priority: 1 }],
+  ['is plainly posted', (to, order) => fetch(to, { method: 'POST', body: log(order) }), { priority: 'high' }],
+  ['is printed first', (to, order) => (inspect(order), writeTo(to, log(order))), { amount: 5 }],
+])('a body that %s is sent once', async ([, send, order]) => {
+  const { url, bodies } = await serve(503);
+  await retry(http(send), atOnce)(url, order);
+  await hedge(http(send), { hedgingDelayMs: 0 })(url, order);
+  expect(bodies).toEqual([log(order), log(order)]);
 });

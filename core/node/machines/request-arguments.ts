@@ -16,6 +16,28 @@ const optionNames = new Set(
   socketPath throwHttpErrors timeout transformRequest transformResponse validateStatus withCredentials`.split(/\s+/),
 );
 
+const oneOf = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
+const isNumber = (value: unknown) => typeof value === 'number';
+const isBoolean = (value: unknown) => typeof value === 'boolean';
+
+/** Their rarer options, and those that Next.js adds. Data can have a `priority` too, so the value has to fit. */
+const rareOptions = new Map<string, (value: unknown) => boolean>([
+  ['integrity', oneOf(/^(sha\d+-|$)/)],
+  ['priority', oneOf(/^(high|low|auto)$/)],
+  ['referrer', oneOf(/^(https?:|about:client$|\/|$)/)],
+  ['referrerPolicy', oneOf(/referrer|origin|^unsafe-url$|^$/)],
+  ['duplex', oneOf(/^half$/)],
+  ['window', (value) => value === null],
+  ['next', (value) => isPlain(value) && ('revalidate' in value || 'tags' in value)],
+  ['bodyTimeout', isNumber],
+  ['headersTimeout', isNumber],
+  ['maxRedirections', isNumber],
+  ['followRedirect', isBoolean],
+  ['resolveBodyOnly', isBoolean],
+]);
+
+const inspect = Symbol.for('nodejs.util.inspect.custom');
+
 /** The arguments after the URL, as they were at the call. */
 export class RequestArguments {
   readonly init: RequestInit;
@@ -51,8 +73,10 @@ export class RequestArguments {
     const names = Object.keys(this.init);
     const others = names.filter((name) => name === 'body' || !optionNames.has(name));
     if (others.length === 0) return false;
+    if (setsWriteMethod(this.#send)) return true;
+    if (others.length < names.length || hasOnlyRareOptions(this.init)) return false;
     // Without a sign of either, the request is taken for a write, unless the function answered without sending one.
-    return setsWriteMethod(this.#send) || (others.length === names.length && !answers.some(isConstructedResponse));
+    return !answers.some(isConstructedResponse);
   }
 
   /** @param signal must be new, since it is changed. */
@@ -76,6 +100,13 @@ export class RequestArguments {
       this.#isSignalUsed = true;
       return Reflect.get(AbortSignal.prototype, 'aborted', init.signal);
     };
+    // So does Node's `console.log`, which sends nothing.
+    const print = (...args: unknown[]): unknown => {
+      const wasUsed = this.#isSignalUsed;
+      const text: unknown = Reflect.apply(Reflect.get(AbortSignal.prototype, inspect) as Send, init.signal, args);
+      this.#isSignalUsed = wasUsed;
+      return text;
+    };
     // Limitation: a field can't vanish from a form or a query string, as it can from JSON.
     const toString = () => {
       warnOnce('http: the second argument has a signal added, but was turned into text; pass data in a field of it');
@@ -85,6 +116,7 @@ export class RequestArguments {
       toJSON: { value: serialized(this.init.signal) },
       toString: { value: toString },
       aborted: { get: readAborted, configurable: true },
+      ...(inspect in AbortSignal.prototype && { [inspect]: { value: print } }),
     });
     if (given || !this.#isAxios) return init;
     // Inherited, because axios copies only the enumerable fields of a plain object.
@@ -127,6 +159,10 @@ function isContent(value: unknown): boolean {
     (!!signal && !('aborted' in Object(signal))) ||
     (!!headers && typeof headers !== 'object')
   );
+}
+
+function hasOnlyRareOptions(init: object): boolean {
+  return Object.entries(init).every(([name, value]) => rareOptions.get(name)?.(value));
 }
 
 function hasOptions(value: unknown): boolean {
