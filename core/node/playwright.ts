@@ -13,7 +13,14 @@ import type { TestService, TestServiceOptions } from './calls/service/test-servi
 import { failsOrWarns, isRightlyUnused, openService } from './calls/start-service.ts';
 import type { WithFunctions } from './calls/virtual/options.ts';
 import { requestForwarder, type RequestForwarder } from './playwright/forward-requests.ts';
-import { readZooOptions, withOwnFixtures, type Extensible } from './playwright/own-fixtures.ts';
+import {
+  internal,
+  readZooOptions,
+  readZooServer,
+  withoutControl,
+  withOwnFixtures,
+  type Extensible,
+} from './playwright/own-fixtures.ts';
 import type { ExtendedTest, Runner } from './playwright/runner.ts';
 import { testReport, type TestReport } from './playwright/test-report.ts';
 import {
@@ -98,11 +105,7 @@ type AllFixtures = Playwright.Fixtures<
 
 const serverFixtures: AllFixtures = {
   zooServer: [undefined, { option: true }],
-  // An object is a project's own fixture of that name.
-  _zooControl: [
-    ({ zooServer }, use) => use(Object(zooServer) === zooServer ? undefined : zooServer),
-    { scope: 'test', box: true },
-  ],
+  _zooControl: [readZooServer as never, internal],
 };
 
 const fixtures: AllFixtures = {
@@ -120,7 +123,7 @@ const fixtures: AllFixtures = {
     { auto: 'all-hooks-included' as unknown as true, box: true, timeout: 0 },
   ],
   // A page opens and closes within the turn, even if somebody else's automatic fixture asks for it first.
-  context: [({ _zooTurn, context }, use) => use(context), { scope: 'test', box: true }],
+  context: [({ _zooTurn, context }, use) => use(context), internal],
   _zooScope: [
     async ({ _zooTurn }, use, testInfo) => {
       const scope: TestScope = { testInfo, report: testReport(testInfo), isTest: false };
@@ -130,7 +133,7 @@ const fixtures: AllFixtures = {
       await scope.report.attach();
     },
     // Its own timeout, so that a test with a short one still gets its pictures.
-    { box: true, timeout: 60_000 },
+    { ...internal, timeout: 60_000 },
   ],
   // Playwright sets up an ordinary automatic fixture for tests, and not for `beforeAll` or `afterAll`.
   _zooInTest: [
@@ -141,7 +144,7 @@ const fixtures: AllFixtures = {
     { auto: true, box: true },
   ],
   zooOptions: [{}, { option: true }],
-  _zooSharedOptions: [readZooOptions as never, { box: true }],
+  _zooSharedOptions: [readZooOptions as never, internal],
   // A shared ensemble's checks also apply to tests that don't ask for `zoo`.
   _zooShared: [
     async ({ _zooTurn, _zooSharedOptions, _zooScope }, use) =>
@@ -197,8 +200,7 @@ const fixtures: AllFixtures = {
 };
 
 function createTest(hasZooServer: boolean): Extensible {
-  const withoutServer = { _zooControl: [undefined, { box: true }] };
-  return (playwright.test as Extensible).extend({ ...(hasZooServer ? serverFixtures : withoutServer), ...fixtures });
+  return (playwright.test as Extensible).extend({ ...(hasZooServer ? serverFixtures : withoutControl), ...fixtures });
 }
 
 type ZooTest = Pick<TestWith<SettableFixtures>, 'use'> & TestWith<GivenFixtures> & Pick<TestWith<Fixtures>, 'extend'>;
@@ -289,7 +291,9 @@ function faultsAsSteps<Fault extends TestFault>(
   unhealed: Set<string>,
 ): typeof inject {
   return async (text) => {
-    const fault = await test.step(`Fault: ${text}`, () => inject(text), { box: true });
+    let fault!: Fault;
+    // Before Playwright 1.25, a step doesn't return its result.
+    await test.step(`Fault: ${text}`, async () => void (fault = await inject(text)), { box: true });
     unhealed.add(text);
     const heal = (): Promise<void> => {
       unhealed.delete(text);

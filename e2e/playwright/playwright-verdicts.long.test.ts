@@ -20,8 +20,18 @@ test.each([
   'zooOptions skips, and nothing asks for zoo',
   'a project’s own zooServer, for each test',
   'a project’s own zooServer, for each worker',
+  'a project’s own zooServer, that uses zoo',
+  'a project’s own zooServer, that uses zoo through another fixture',
+  'a project’s own zooServer, that comes to use zoo later',
+  'a project’s own zooServer, that is automatic',
+  'a project’s own zooServer, that is a connect string',
+  'a project’s own zooServer, beside a zooOptions of its own',
 ])('passes without a warning: %s', (title) => {
   expect(resultOf(title)).toMatchObject({ status: 'passed', annotations: [] });
+});
+
+test.each(['a computed zooServer is shared', 'a zooServer that replaces a project’s own is shared'])('%s', (title) => {
+  expect(errorOf(title)).toContain('zooOptions.servers can’t change a running zooServer');
 });
 
 test.each([
