@@ -3,6 +3,7 @@ import { formatValue, validOptions } from '../client/arguments.ts';
 import { readChecks, type TestEnsembleOptions } from '../serve/start-ensemble.ts';
 import { testSettings } from '../serve/trial/trial.ts';
 import { loopbackAddress } from '../wire/loopback-http.ts';
+import { ownCommand } from './own-command.ts';
 
 export interface ZooConfigOptions extends Pick<TestEnsembleOptions, 'check' | 'servers' | 'tickTimeMs'> {
   /** The text of `zooService`, such as `shop pays the bank`. */
@@ -37,7 +38,7 @@ export function zooConfig(options: ZooConfigOptions = {}): ZooConfig {
   const serverPort = port + 2;
   return {
     webServer: {
-      command: `npx zootrope serve --control ${port} --port ${serverPort} --servers ${servers} --tick-time ${tickTimeMs}`,
+      command: `${ownCommand()} serve --control ${port} --port ${serverPort} --servers ${servers} --tick-time ${tickTimeMs}`,
       url: `${zooServer}/state`,
     },
     use: {

@@ -121,7 +121,7 @@ async function joinLine(server: URL): Promise<IncomingMessage> {
 async function whyNoAnswer(server: URL, { code }: NodeJS.ErrnoException): Promise<string> {
   const port = Number(server.port || 80);
   if (code === 'ECONNREFUSED')
-    return `nothing is listening at zooServer ${server.origin}; start "npx zootrope serve --control ${port}" as the first webServer`;
+    return `nothing is listening at zooServer ${server.origin}; start "zootrope serve --control ${port}" as the first webServer`;
   const { bytes } = await ask({ host: server.hostname, port }, 'ruok', probeWithinMs, 4);
   return String(bytes) === 'imok'
     ? `zooServer ${server.origin} is the port for ZooKeeper clients; use the --control port of "zootrope serve" instead`
