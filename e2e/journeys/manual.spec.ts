@@ -100,7 +100,7 @@ test('a page that is opened as a file says what to do', async ({ page }) => {
   expect(built().filter((file) => !read(file).includes('This page needs a web server.'))).toEqual([]);
   for (const file of ['index.html', 'two-holders.html', 'write.html']) {
     await page.goto(pathToFileURL(join(site, file)).href);
-    await expect(page.getByRole('alert').filter({ hasText: 'npx zootrope site' })).toBeInViewport();
+    await expect(page.getByRole('alert').filter({ hasText: 'npx --offline zootrope site' })).toBeInViewport();
   }
   await page.goto('index.html');
   await expect(page.getByText('This page needs a web server.')).toHaveCount(0);

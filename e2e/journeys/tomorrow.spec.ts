@@ -110,6 +110,6 @@ test('a recording from a real ZooKeeper plays on the stage, with the server’s 
   await page.getByRole('button', { name: 'Copy', exact: true }).click();
   await expect(button(page, 'Copied')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    'npx zootrope run two-holders/corrected --on 127.0.0.1:2181',
+    'npx --offline zootrope run two-holders/corrected --on 127.0.0.1:2181',
   );
 });

@@ -2,8 +2,8 @@
 
     pytest test_report_job.py
 
-Needs kazoo, pytest and Zootrope. The variable ZOOTROPE is how to start the latter: `npx zootrope` unless set, which needs the
-package `zootrope` in this folder or one above.
+Needs kazoo, pytest and Zootrope. The variable ZOOTROPE is how to start the latter: `npx --offline zootrope` unless set,
+which needs the package `zootrope` in this folder or one above.
 """
 
 import json
@@ -46,7 +46,7 @@ def job(client, name, write, pages=50):
 
 class Trial:
     def __init__(self, *options):
-        command = os.environ.get("ZOOTROPE", "npx zootrope").split()
+        command = os.environ.get("ZOOTROPE", "npx --offline zootrope").split()
         serve = ["serve", "--json", "--port", "0", "--control", "0", "--tick-time", "200"]
         self.process = subprocess.Popen([*command, *serve, *options], stdout=subprocess.PIPE, text=True)
         ready = json.loads(self.process.stdout.readline())

@@ -94,7 +94,7 @@ function inlineStyles(html: string, bundle: Rolldown.OutputBundle): string {
 
 const note =
   '<p role=alert style="margin:0;padding:16px;border-bottom:1px solid;font:17px/1.4 sans-serif">' +
-  'This page needs a web server. Run <code>npx zootrope site</code>, or <code>npm start</code> in a checkout, ' +
+  'This page needs a web server. Run <code>npx --offline zootrope site</code>, or <code>npm start</code> in a checkout, ' +
   'and open the address it prints.</p>';
 
 /** Inline, because browsers don't load modules for a page that is opened as a file. */

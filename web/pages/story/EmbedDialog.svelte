@@ -18,7 +18,7 @@
       tag('script', `type="module" src="${escaped(script)}"`) +
       tag('zootrope-figure', `lesson="${lesson}" view="ending" href="${escaped(link)}"`),
     'In Markdown, with the plugin': ['```zootrope', `lesson: ${lesson}`, 'view: ending', '```'].join('\n'),
-    'As an SVG file': `npx zootrope figure ${lesson} --view ending --out ${lesson}.svg`,
+    'As an SVG file': `npx --offline zootrope figure ${lesson} --view ending --out ${lesson}.svg`,
   });
 </script>
 

@@ -52,7 +52,7 @@
     <h1>Step through a trace</h1>
     {#if problem}<p class="harm" role="alert">{problem}</p>{/if}
     <p>A trace is the record of a run. A run on a real ZooKeeper opens beside its simulation. To record one:</p>
-    <pre>npx zootrope run two-holders --on localhost:2181 --out run.ndjson</pre>
+    <pre>npx --offline zootrope run two-holders --on localhost:2181 --out run.ndjson</pre>
     <p class="row wrap">
       <ChooseTrace>
         {#snippet button(choose)}

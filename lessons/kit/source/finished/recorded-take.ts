@@ -45,7 +45,7 @@ export function recordedTake(lesson: Lesson, { trace, quotes }: EndingRecording,
     take: { ...take, until: settled(take.until, trace) },
     ensemble,
     quotes,
-    command: `npx zootrope run ${args.join(' ')} --on ${on.join(',')}`,
+    command: `npx --offline zootrope run ${args.join(' ')} --on ${on.join(',')}`,
   };
 }
 
