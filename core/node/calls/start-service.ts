@@ -1,4 +1,5 @@
 import { validOptions } from '../client/arguments.ts';
+import { namesOf } from '../client/option-names.ts';
 import { writeErr } from '../wire/terminal.ts';
 import type { RequestList } from './request-log.ts';
 import type { CallsResult } from './result.ts';
@@ -39,7 +40,7 @@ export async function openService(
   options: WithFunctions<TestServiceOptions>,
   host?: ServiceHost,
 ): Promise<TestService & RequestList> {
-  validOptions(options, ['seed', 'answer', 'chunks', 'lostAs', 'port']);
+  validOptions(options, namesOf<typeof options>({ seed: true, answer: true, chunks: true, lostAs: true, port: true }));
   checkService(text, options);
   const { port = 0 } = options;
   demand(Number.isInteger(port) && port >= 0 && port <= 65_535, 'port must be a whole number from 0 to 65535', port);

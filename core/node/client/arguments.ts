@@ -6,6 +6,7 @@ import { createFlags } from '../../zk/wire-codes.ts';
 import { setImmediate } from 'node:timers/promises';
 import type { Watcher } from './listeners.ts';
 import { ArgumentError, formatValue, validClientOptions, validFunction, validOptions } from './valid-options.ts';
+import { namesOf } from './option-names.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 export { ArgumentError, formatValue, validClientOptions, validFunction, validOptions };
@@ -56,7 +57,7 @@ export function validAcl(acl: unknown): RequestedAcl[] {
       `an ACL must be a list such as [{ perms: 31, scheme: 'world', id: 'anyone' }], not ${formatValue(acl)}`,
     );
   return Array.from(acl, (entry: unknown) => {
-    validClientOptions(entry, ['perms', 'scheme', 'id'], 'an entry of an ACL');
+    validClientOptions(entry, namesOf<RequestedAcl>({ perms: true, scheme: true, id: true }), 'an entry of an ACL');
     const { perms, scheme, id } = entry as RequestedAcl;
     // Some clients send `auth` with a null id.
     const owner = id === null ? null : validText(id, 'id');
@@ -93,13 +94,36 @@ export type Operation = MultiOp extends infer O
     : O
   : never;
 
-const fields = {
-  create: ['op', 'path', 'data', 'mode', 'acl', 'asContainer'],
-  create2: ['op', 'path', 'data', 'mode', 'acl', 'asContainer'],
-  createTTL: ['op', 'path', 'data', 'mode', 'acl', 'ttlMs'],
-  delete: ['op', 'path', 'version'],
-  check: ['op', 'path', 'version'],
-  setData: ['op', 'path', 'data', 'version'],
+type OperationOf<Op, Each = MultiOp> = Each extends { op: infer Own } ? (Op extends Own ? Each : never) : never;
+
+const fields: Record<MultiOp['op'], string[]> = {
+  create: namesOf<OperationOf<'create'>>({
+    op: true,
+    path: true,
+    data: true,
+    mode: true,
+    acl: true,
+    asContainer: true,
+  }),
+  create2: namesOf<OperationOf<'create2'>>({
+    op: true,
+    path: true,
+    data: true,
+    mode: true,
+    acl: true,
+    asContainer: true,
+  }),
+  createTTL: namesOf<OperationOf<'createTTL'>>({
+    op: true,
+    path: true,
+    data: true,
+    mode: true,
+    acl: true,
+    ttlMs: true,
+  }),
+  delete: namesOf<OperationOf<'delete'>>({ op: true, path: true, version: true }),
+  check: namesOf<OperationOf<'check'>>({ op: true, path: true, version: true }),
+  setData: namesOf<OperationOf<'setData'>>({ op: true, path: true, data: true, version: true }),
 };
 
 /** Validates one operation of a multi, and returns it in message form. */

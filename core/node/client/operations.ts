@@ -26,6 +26,7 @@ import {
   validZnode,
   ArgumentError,
 } from './arguments.ts';
+import { namesOf } from './option-names.ts';
 import type { SendRequest } from './requests.ts';
 import type { Watcher } from './listeners.ts';
 import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
@@ -159,7 +160,7 @@ function bytes(data: string | null): Buffer | null {
 }
 
 function newZnode(path: string, data: Data = '', options: CreateOptions = {}) {
-  validClientOptions(options, ['mode', 'acl', 'ttlMs']);
+  validClientOptions(options, namesOf<CreateOptions>({ mode: true, acl: true, ttlMs: true }));
   const { mode = 'persistent', acl, ttlMs } = options;
   const znode = validZnode({ path, data, mode, acl });
   return ttlMs === undefined ? znode : { ...znode, ttlMs: validNumber(ttlMs, 'ttlMs') };

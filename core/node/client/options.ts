@@ -5,6 +5,7 @@ import { maxFrameBytes } from '../../zk/frames.ts';
 import { isClientName, maxNameLength } from '../wire/client-name.ts';
 import type { TlsOptions } from '../wire/tls.ts';
 import { base64, type Data, isData, formatValue, validClientOptions } from './arguments.ts';
+import { namesOf } from './option-names.ts';
 import { requestLimit } from './requests.ts';
 
 export interface ClientOptions {
@@ -45,18 +46,18 @@ interface Settings extends Required<Omit<ClientOptions, 'name' | 'tls' | 'trace'
   imitates: boolean;
 }
 
-const names: (keyof ClientOptions)[] = [
-  'timeoutMs',
-  'connectWithinMs',
-  'closeWithinMs',
-  'auth',
-  'maxRequestBytes',
-  'behaviour',
-  'trace',
-  'name',
-  'tls',
-  'probeQuorum',
-];
+const names = namesOf<ClientOptions>({
+  timeoutMs: true,
+  connectWithinMs: true,
+  closeWithinMs: true,
+  auth: true,
+  maxRequestBytes: true,
+  behaviour: true,
+  trace: true,
+  name: true,
+  tls: true,
+  probeQuorum: true,
+});
 
 const imitations = Object.values(clientPresets).filter((preset) => preset !== clientPresets.zooKeeper38);
 

@@ -14,6 +14,7 @@ import {
   formatValue,
   ArgumentError,
 } from './arguments.ts';
+import { namesOf } from './option-names.ts';
 import { lead } from './lead.ts';
 import { register, type Registration } from './register.ts';
 import { withAcl, type SubmitRequest } from './requests.ts';
@@ -87,7 +88,7 @@ export function clientRecipes(session: ClientSession, createChroot: CreateChroot
       return call(valid, (session) => lead(session, input, work, valid));
     },
     register(path, data = '', options = {}) {
-      validClientOptions(options, ['acl']);
+      validClientOptions(options, namesOf<typeof options>({ acl: true }));
       const entry = [validPath(path), validData(data)] as const;
       return call({ acl: optionalAcl(options.acl) }, (session) => register(session, ...entry));
     },
@@ -99,7 +100,7 @@ function validLockOptions(options: LockOptions | undefined): LockOptions {
   // Beside a signal, an application's own field such as `ack` must not be taken for a misspelt `acl`.
   // Its `acl` may be its own too, as in `acl: 'private'`: 0.5.0 ignored that.
   const hasOnlySignal = Object(options) === options && 'signal' in options && !isAclLike(options.acl);
-  validClientOptions(options, hasOnlySignal ? ['signal'] : ['signal', 'acl']);
+  validClientOptions(options, hasOnlySignal ? ['signal'] : namesOf<LockOptions>({ signal: true, acl: true }));
   const signal = options.signal ?? undefined;
   if (signal !== undefined && typeof signal.throwIfAborted !== 'function')
     throw new ArgumentError(`signal must be an AbortSignal, not ${formatValue(signal)}`);

@@ -5,6 +5,7 @@ import type { BreakerRules } from '../../machines/breaker/rules.ts';
 import type { RetryBudget } from '../../machines/retry/budget.ts';
 import { corrected } from '../../machines/retry/policy.ts';
 import { likelyTypos } from '../client/likely-typos.ts';
+import { namesOf } from '../client/option-names.ts';
 import { repeatsAnyCall, type StackedPolicy } from './host.ts';
 import { breakerChanges, sharedNames, type wrapperShapes } from './option-shapes.ts';
 import { tolerate, warnOnce } from './valid-shape.ts';
@@ -26,7 +27,7 @@ interface WrappedWork {
 }
 
 const onlyIfIdempotent = "set whenUnsure: 'ifIdempotent' on a retry, or hedges: 'idempotent' on a hedge";
-const callOptionNames = ['signal', 'leftMs', 'idempotent', 'key'];
+const callOptionNames = namesOf<CallOptions>({ signal: true, leftMs: true, idempotent: true, key: true });
 
 const reasonsByWrapper: Record<WrapperName, (given: Given, work: WrappedWork) => Reasons> = {
   retry: (given) => ({

@@ -3,18 +3,27 @@ import { lockMachine, type LockInput } from '../../machines/lock/lock.ts';
 import type { Acl } from '../../zk/messages.ts';
 import { validatePath } from '../../zk/paths.ts';
 import { optionalAcl, validOptions } from '../client/arguments.ts';
+import { namesOf } from '../client/option-names.ts';
 import { lockWiring, type LockWiring } from './lock-wiring.ts';
 import type { SessionActor } from './session-on.ts';
 import { standalone, type Standalone } from './standalone.ts';
 import { refuse } from './valid-shape.ts';
 
-const optional = ['contender', 'permits', 'acquireWithinMs', 'reentrant', 'revocable'] as const;
-
 export type LockOnInput = Pick<LockInput, 'path'> &
-  Partial<Pick<LockInput, (typeof optional)[number]>> & {
+  Partial<Pick<LockInput, 'contender' | 'permits' | 'acquireWithinMs' | 'reentrant' | 'revocable'>> & {
     /** For every znode that the lock creates. By default, anyone may do anything. */
     acl?: Acl[] | undefined;
   };
+
+const inputNames = namesOf<LockOnInput>({
+  path: true,
+  contender: true,
+  permits: true,
+  acquireWithinMs: true,
+  reentrant: true,
+  revocable: true,
+  acl: true,
+});
 
 type SessionLock = Standalone<typeof lockMachine, LockOnInput>;
 export type LockActor = ActorRefFrom<SessionLock>;
@@ -61,7 +70,7 @@ export function findSession(session: unknown, system: AnyActorRef['system'] | un
 
 export function readInput(input: LockOnInput | undefined): LockInput {
   if (typeof input?.path !== 'string') refuse(input?.path, "a lock's path", "a string such as '/jobs/report'");
-  validOptions(input, ['path', ...optional, 'acl']);
+  validOptions(input, inputNames);
   const { path, contender = 'actor', permits = 1, acquireWithinMs = Infinity } = input;
   const wrong = validatePath(path);
   if (wrong !== undefined) throw new TypeError(`"${path}" cannot be a lock's path: ${wrong}`);

@@ -1,10 +1,9 @@
 /** What the wrappers' options may be. See valid-shape.ts for the notation. */
 
-import { cockatielSampling, libraries } from '../../machines/breaker/libraries.ts';
-import { breakerAsWritten, breakerCorrected } from '../../machines/breaker/rules.ts';
-import { aimd, gradient2, vegas } from '../../machines/limit/adaptive-limit-rules.ts';
+import type { BreakerCorrectedOptions, BreakerRules } from '../../machines/breaker/rules.ts';
 import { ratioBudget } from '../../machines/retry/budget.ts';
 import { validFunction } from '../client/valid-options.ts';
+import { shapeOf } from './shape-of.ts';
 import {
   either,
   looseFields,
@@ -14,6 +13,7 @@ import {
   tolerate,
   validShape,
   warnOnce,
+  type Optional,
   type OptionCheck,
 } from './valid-shape.ts';
 
@@ -58,8 +58,8 @@ const errors: OptionCheck = (value, what) =>
 const costs: OptionCheck = (value, what) => looseFields(numbers('timeout', ...Object.keys(value ?? {})))(value, what);
 
 /** Optional fields that are numbers. */
-export function numbers(...names: string[]): Record<string, unknown> {
-  return optional(Object.fromEntries(names.map((name) => [name, number])));
+export function numbers<Name extends string>(...names: Name[]): Optional<Record<Name, number>> {
+  return optional(Object.fromEntries(names.map((name) => [name, number])) as Record<Name, number>);
 }
 
 const jitter = either('none', 'full', 'equal', { plusMs: amount }, { times: range }, { stepMs: aboveZero });
@@ -82,37 +82,78 @@ const backoff = either(
 );
 
 const trials = optional({ permits: amount, deadlineMs: either(delay, null) });
-const usual = breakerCorrected();
-/** The presets, and the choices that none of them makes. */
-const rules = either(
-  ...Object.values(libraries),
-  breakerAsWritten(),
-  cockatielSampling({ threshold: 1, durationMs: 1000, halfOpenAfterMs: 0 }),
-  { ...usual, errors: { ...usual.errors, ignored: errors, successes: errors } },
-  { ...usual, halfOpen: { ...usual.halfOpen, ...trials, permitsFor: 'inFlight', reopens: libraries.opossum.trips } },
+const counted = either('failures', 'slow');
+const threshold = either(
+  { of: counted, calls: number },
   {
-    ...usual,
-    trips: usual.halfOpen.reopens,
-    open: { ...usual.open, firstMs: amount, maxMs: amount, jitter: either(boolean, null) },
+    of: counted,
+    share: number,
+    per: number,
+    outOf: either('completed', 'fires', number),
+    exceeded: either('above', 'at'),
+    minimumVolume: number,
+    dividesFirst: boolean,
   },
 );
+const breakerWindow = either(
+  { kind: 'consecutive' },
+  { kind: 'buckets', buckets: number, bucketMs: number },
+  { kind: 'count', size: number },
+  { kind: 'cumulative' },
+  { kind: 'rotating', buckets: number, bucketMs: number },
+  { kind: 'time', windowMs: number, grainMs: number },
+);
+const rules = shapeOf<BreakerRules>()({
+  window: breakerWindow,
+  trips: [threshold],
+  evaluated: either('onFailure', 'always'),
+  hangingIsSlow: boolean,
+  clock: either('wall', 'monotonic'),
+  open: {
+    firstMs: amount,
+    factor: number,
+    maxMs: amount,
+    jitter: either(number, boolean, null),
+    since: either('opening', 'lastFailure'),
+    ends: either('onCall', 'onTimer'),
+    boundary: either('at', 'after'),
+  },
+  halfOpen: {
+    permits: trials.permits,
+    permitsFor: either('admissions', 'inFlight'),
+    extras: either('queue', 'reject'),
+    reopens: [threshold],
+    closes: either({ completed: number, noneInFlight: boolean }, { successes: number, inARow: boolean }),
+    deadlineMs: trials.deadlineMs,
+  },
+  stale: either('asAdmitted', 'counted', 'dropped'),
+  trialsCounted: either('deciding', 'all'),
+  windowOnClose: either('cleared', 'kept'),
+  errors: {
+    ignored: errors,
+    successes: errors,
+    ignoredTrial: either('succeeds', 'returnsPermit'),
+    cancelledTrial: either('keepsPermit', 'returnsPermit'),
+  },
+  ...numbers('slowMs'),
+});
 
 export const openTime = either(delay, { firstMs: amount, factor, maxMs: amount });
-export const breakerChanges = {
+export const breakerChanges = shapeOf<BreakerCorrectedOptions>()({
   ...numbers('failureShare', 'slowShare', 'slowMs', 'minimumCalls'),
   ...trials,
   ...optional({ windowMs: positive, openForMs: openTime, ignored: errors }),
   jitter: either(fraction, boolean, null, undefined),
-};
+});
 
 const callersDeadline = either('kept', 'ignored');
 const maxWaitMs = either(number, null);
 const queue = optional({ queueLength: either(number, null), maxWaitMs, sheds: either(boolean, null) });
 const rule = either(
-  { ...aimd, start: amount, min: amount, max: amount, ratio: amount, ...numbers('timeoutMs') },
-  { ...vegas, start: amount, max: amount, smoothing: amount, ...numbers('probe') },
+  { kind: 'aimd', start: amount, min: amount, max: amount, ratio: amount, ...numbers('timeoutMs') },
+  { kind: 'vegas', start: amount, max: amount, smoothing: amount, ...numbers('probe') },
   {
-    ...gradient2,
+    kind: 'gradient2',
     start: amount,
     min: amount,
     max: amount,
@@ -133,6 +174,7 @@ const budget = looseFields({
   ...optional({ windowMs: positive, refunds: boolean, perRetryAfter: either(costs, null) }),
 });
 
+/** policies.ts compares these with the wrappers' parameters. */
 export const wrapperShapes = {
   retry: optional({
     totalCalls: amount,

@@ -28,6 +28,7 @@ import { httpCalls } from './http.ts';
 import { warnOfIgnoredCallOptions, warnOfIgnoredOptions, type WrapperName } from './ignored-options.ts';
 import { breakerChanges, sharedNames, stackShape, wrapperShapes } from './option-shapes.ts';
 import { correctedRules } from './presets.ts';
+import { shapeOf } from './shape-of.ts';
 import { refuse, validSettings, warnOnce } from './valid-shape.ts';
 import { plainCalls, stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
 
@@ -196,6 +197,23 @@ function addPolicy<F extends WorkFunction>(
   return { policy, stack, stacked };
 }
 
+type OwnOptions<Options> = Options extends unknown ? Omit<Options, keyof StackOptions> : never;
+type OptionsOf<Wrapper extends (...args: never[]) => unknown> = OwnOptions<NonNullable<Parameters<Wrapper>[1]>>;
+
+interface WrapperOptions {
+  retry: OptionsOf<typeof retry>;
+  circuitBreaker: OptionsOf<typeof circuitBreaker>;
+  retryBudget: OptionsOf<typeof retryBudget>;
+  bulkhead: OptionsOf<typeof bulkhead>;
+  adaptiveLimit: OptionsOf<typeof adaptiveLimit>;
+  rateLimit: OptionsOf<typeof rateLimit>;
+  timeout: OptionsOf<typeof timeout>;
+  hedge: OptionsOf<typeof hedge>;
+}
+
+const ownShapes = shapeOf<WrapperOptions>()(wrapperShapes);
+const commonShape = shapeOf<StackOptions>()(stackShape);
+
 /**
  * Validates a wrapper's options, and returns those that are set and belong to its machine.
  * @param unused options that others make irrelevant. They may hold anything.
@@ -205,8 +223,8 @@ function ownOptions<O extends StackOptions>(
   options: O,
   unused: readonly string[] = [],
 ): Omit<O, keyof StackOptions> {
-  const shape = Object.fromEntries(Object.entries(wrapperShapes[wrapper]).filter(([name]) => !unused.includes(name)));
-  const valid = validSettings(options, { ...shape, ...stackShape }, `${wrapper}: options`, sharedNames);
+  const shape = Object.fromEntries(Object.entries(ownShapes[wrapper]).filter(([name]) => !unused.includes(name)));
+  const valid = validSettings(options, { ...shape, ...commonShape }, `${wrapper}: options`, sharedNames);
   const own = Object.entries(valid).filter(([name, value]) => value !== undefined && name in shape);
   return Object.fromEntries(own) as Omit<O, keyof StackOptions>;
 }

@@ -15,7 +15,8 @@ import {
   sharedNames,
   wrapperShapes,
 } from './option-shapes.ts';
-import { either, looseFields, optional, validSettings } from './valid-shape.ts';
+import type { Matching } from './shape-of.ts';
+import { either, looseFields, optional, validSettings, validShape, type OptionCheck } from './valid-shape.ts';
 
 /** Rules for `breakerMachine` or `circuitBreaker`: by default it opens when half of the calls in 10 s fail or are slow. */
 export function breakerCorrected(options: rules.BreakerCorrectedOptions = {}): rules.BreakerRules {
@@ -43,9 +44,9 @@ export function retryCorrected(changes: Partial<RetryPolicy> = {}): RetryPolicy 
   return { ...corrected, ...Object.fromEntries(set) };
 }
 
-function validating<Preset extends (options: never) => unknown>(
+function validating<Preset extends (options: never) => unknown, const Shape extends Record<string, unknown>>(
   preset: Preset,
-  shape: Record<string, unknown>,
+  shape: Shape & Matching<Parameters<Preset>[0], Shape>,
 ): Preset {
   const read = (options: unknown) => {
     warnOfIgnoredPresetOptions(options, Object.keys(shape));
@@ -69,9 +70,11 @@ export const cockatielSampling = validating(breakers.cockatielSampling, {
   durationMs: positive,
   ...numbers('minimumRps'),
 });
+/** Its type is a number, but a growing time works too. */
+const resetTimeout: OptionCheck = (value, what) => validShape(value, openTime, what);
 export const opossum = validating(breakers.opossum, {
   ...numbers('errorThresholdPercentage', 'volumeThreshold'),
-  ...optional({ resetTimeoutMs: openTime, rollingCountTimeoutMs: positive, rollingCountBuckets: positive }),
+  ...optional({ resetTimeoutMs: resetTimeout, rollingCountTimeoutMs: positive, rollingCountBuckets: positive }),
 });
 export const resilience4j = validating(breakers.resilience4j, {
   ...numbers('minimumNumberOfCalls', 'failureRateThreshold', 'slowCallRateThreshold', 'slowCallDurationThresholdMs'),
@@ -84,7 +87,7 @@ export const resilience4j = validating(breakers.resilience4j, {
   }),
 });
 
-const aws = ['capacity', 'retryCost'];
+const aws = ['capacity', 'retryCost'] as const;
 export const awsRetryQuota = validating(budgets.awsRetryQuota, numbers(...aws, 'timeoutCost', 'increment'));
 export const awsRetryQuota2026 = validating(budgets.awsRetryQuota2026, numbers(...aws, 'throttlingCost'));
 export const finagleBudget = validating(budgets.finagleBudget, numbers('ttlMs', 'minRetriesPerSec', 'percentCanRetry'));

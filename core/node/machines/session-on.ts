@@ -3,6 +3,7 @@ import { shuffled } from '../../machines/session/behaviour.ts';
 import { sessionMachine, type SessionContext } from '../../machines/session/session.ts';
 import type { ClientMessage } from '../../zk/messages.ts';
 import { validOptions } from '../client/arguments.ts';
+import { namesOf } from '../client/option-names.ts';
 import type { LeaseMonitor } from '../client/lease-monitor.ts';
 import { readOptions, type ClientOptions } from '../client/options.ts';
 import { sessionSocket, type SocketSettings } from '../client/session-socket.ts';
@@ -12,12 +13,19 @@ import { readConnectString, type ServerAddress } from '../wire/servers.ts';
 import { withTls } from '../wire/tls.ts';
 import { standalone, type Standalone } from './standalone.ts';
 
-const optionNames = ['name', 'timeoutMs', 'auth', 'tls', 'probeQuorum'] as const;
-
-export interface SessionOnOptions extends Pick<ClientOptions, (typeof optionNames)[number]> {
+export interface SessionOnOptions extends Pick<ClientOptions, 'name' | 'timeoutMs' | 'auth' | 'tls' | 'probeQuorum'> {
   /** Told why a connection failed or ended. The session keeps trying. */
   onConnectionError?: (why: string) => void;
 }
+
+const optionNames = namesOf<SessionOnOptions>({
+  name: true,
+  timeoutMs: true,
+  auth: true,
+  tls: true,
+  probeQuorum: true,
+  onConnectionError: true,
+});
 
 export type SocketSession = Standalone<typeof sessionMachine, undefined>;
 export type SessionActor = ActorRefFrom<SocketSession>;
@@ -36,7 +44,7 @@ export const leases = new WeakMap<SessionActor, LeaseMonitor>();
  * @throws {TypeError} for a malformed connect string or option.
  */
 export function sessionOn(connectString: string, options: SessionOnOptions = {}): SocketSession {
-  validOptions(options, [...optionNames, 'onConnectionError']);
+  validOptions(options, optionNames);
   const { onConnectionError = () => {}, ...clientOptions } = options;
   if (typeof onConnectionError !== 'function') throw new TypeError('onConnectionError must be a function');
   const { servers: named, chroot } = readConnectString(connectString);

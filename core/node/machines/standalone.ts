@@ -5,6 +5,7 @@
 
 import { StateMachine } from 'xstate';
 import type { AnyActorScope, AnyEventObject, AnyMachineSnapshot, AnyStateMachine, Snapshot } from 'xstate';
+import { namesOf } from '../client/option-names.ts';
 import { ActorRuntime, type ClockOptions, type RuntimeRules } from './actor-runtime.ts';
 
 type Optional<Event, Field extends PropertyKey> = Omit<Event, Field> & Partial<Pick<Event, Field & keyof Event>>;
@@ -126,9 +127,12 @@ export function standalone<Machine extends AnyStateMachine, NewInput = never>(
 export function withClock<Machine extends AnyStateMachine>(machine: Machine, options: ClockOptions = {}): Machine {
   if (!(machine instanceof StandaloneMachine))
     throw new TypeError('withClock takes a machine from zootrope/machines, as in withClock(breakerMachine)');
+  const names = namesOf<ClockOptions>({ now: true, random: true });
   for (const [name, value] of Object.entries(options)) {
-    if (name !== 'now' && name !== 'random')
-      throw new TypeError(`withClock takes the options now and random, not ${name}; a clock goes to createActor`);
+    if (!names.includes(name))
+      throw new TypeError(
+        `withClock takes the options ${names.join(' and ')}, not ${name}; a clock goes to createActor`,
+      );
     if (value !== undefined && typeof value !== 'function')
       throw new TypeError(`${name} must be a function that returns a number`);
   }

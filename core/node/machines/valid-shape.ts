@@ -14,10 +14,24 @@ import { ArgumentError, formatValue } from '../client/valid-options.ts';
 type Fields = Record<string, unknown>;
 export type OptionCheck = (value: unknown, what: string) => unknown;
 
-export const either = (...shapes: unknown[]): Set<unknown> => new Set(shapes.flatMap(alternatives));
+/** Its field exists only as a type, through which shape-of.ts sees inside the check. */
+export interface FieldsCheck<Shape> extends OptionCheck {
+  readonly '~fields': Shape;
+}
 
-export function optional(fields: Fields): Fields {
-  return Object.fromEntries(Object.entries(fields).map(([name, shape]) => [name, either(shape, undefined)]));
+/** The shapes that a shape offers, as a union. */
+export type Alternatives<Shape> =
+  Shape extends Set<infer Each> ? Alternatives<Each> : Shape extends FieldsCheck<infer Inner> ? Inner : Shape;
+
+export type Optional<Shape> = { [Name in keyof Shape]: Set<Shape[Name] | undefined> };
+
+export function either<const Shapes extends unknown[]>(...shapes: Shapes): Set<Shapes[number]> {
+  return new Set(shapes.flatMap(alternatives));
+}
+
+export function optional<const Shape extends Fields>(fields: Shape): Optional<Shape> {
+  const entries = Object.entries(fields).map(([name, shape]) => [name, either(shape, undefined)]);
+  return Object.fromEntries(entries) as Optional<Shape>;
 }
 
 /** @param otherwise what to do with any other value. */
@@ -26,9 +40,10 @@ export function numberThat(isValid: (value: number) => boolean, expected: string
 }
 
 /** An object that a machine only reads fields from, so that nothing but `null` crashes it. */
-export function looseFields(shape: Fields): OptionCheck {
-  return (value, what) =>
+export function looseFields<const Shape extends Fields>(shape: Shape): FieldsCheck<Shape> {
+  const check: OptionCheck = (value, what) =>
     isFields(value) || value === null ? validShape(value, shape, what) : tolerate(value, what, describe(shape));
+  return check as FieldsCheck<Shape>;
 }
 
 const warned = new Set<string>();
@@ -115,7 +130,9 @@ function namesIn(shapes: Fields[]): string[] {
 
 function describeAll(shapes: unknown[]): string {
   const expected = shapes.filter((shape) => shape !== undefined && shape !== null).map(describe);
-  return shapes.filter(isFields).length > 3 ? `an object such as ${expected[0]}` : [...new Set(expected)].join(' or ');
+  const objects = shapes.filter(isFields);
+  const isTooMuchToList = objects.length > 3 || namesIn(objects.slice(0, 1)).length > 10;
+  return isTooMuchToList ? `an object such as ${expected[0]}` : [...new Set(expected)].join(' or ');
 }
 
 function describe(shape: unknown): string {

@@ -23,6 +23,7 @@ import { lockWiring } from './lock-wiring.ts';
 import { PolicyError } from './policy-error.ts';
 import type { WorkProgress } from './progress.ts';
 import type { SessionActor, SocketSession } from './session-on.ts';
+import { shapeOf } from './shape-of.ts';
 import { numberThat, optional, refuse, validShape } from './valid-shape.ts';
 
 const waitLimit = numberThat((ms) => ms >= 0, 'a number from 0 up', refuse);
@@ -44,7 +45,8 @@ export function withLock<Output, Input = NonReducibleUnknown>(
   if (typeof session !== 'string' && !isActorLogic(session)) findSession(session, undefined, 'withLock');
   if (typeof path !== 'function') readInput({ path });
   const run = runnerOf(work, 'withLock');
-  const settings = validShape(options, optional({ acquireWithinMs: waitLimit, acl: optionalAcl }), 'withLock: options');
+  const shape = shapeOf<typeof options>()(optional({ acquireWithinMs: waitLimit, acl: optionalAcl }));
+  const settings = validShape(options, shape, 'withLock: options');
 
   return actorOf<Output, Input>('lock', work, waiting, async (invocation) => {
     const { self } = invocation;

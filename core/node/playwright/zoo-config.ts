@@ -1,5 +1,6 @@
 import type { TestServiceOptions } from '../calls/service/test-service.ts';
 import { formatValue, validOptions } from '../client/arguments.ts';
+import { namesOf } from '../client/option-names.ts';
 import { readChecks, type TestEnsembleOptions } from '../serve/start-ensemble.ts';
 import { testSettings } from '../serve/trial/trial.ts';
 import { loopbackAddress } from '../wire/loopback-http.ts';
@@ -28,7 +29,11 @@ export interface ZooConfig {
 
 /** The parts of a Playwright configuration for an ensemble that all tests share. @throws {TypeError} for an invalid option. */
 export function zooConfig(options: ZooConfigOptions = {}): ZooConfig {
-  validOptions(options, ['check', 'service', 'port', 'servers', 'tickTimeMs'], 'the options of zooConfig');
+  validOptions(
+    options,
+    namesOf<ZooConfigOptions>({ check: true, service: true, port: true, servers: true, tickTimeMs: true }),
+    'the options of zooConfig',
+  );
   const { check, service, port = 4181, servers = 1, tickTimeMs = testSettings.tickTimeMs } = options;
   for (const [name, value] of Object.entries({ port, servers, tickTimeMs }))
     if (!Number.isInteger(value) || value < 1)

@@ -1,5 +1,6 @@
 import { didYouMean } from '../../../text/did-you-mean.ts';
 import { formatValue, validOptions } from '../../client/arguments.ts';
+import { namesOf } from '../../client/option-names.ts';
 import type { ServiceRequest } from '../request-log.ts';
 
 /** Called once a run, to create clients, breakers and queues. Returns what makes one call, and rejects if the call fails. */
@@ -50,7 +51,12 @@ export const mostChunks = 10_000;
 /** @throws {TypeError} */
 export function checkArguments(text: unknown, create: unknown, options: CallsOptions): void {
   demand(typeof create === 'function', 'the setup must be a function such as ({ url }) => () => fetch(url)', create);
-  validOptions(options, ['seed', 'search', 'answer', 'chunks', 'lostAs'], 'options', didYouMean);
+  validOptions(
+    options,
+    namesOf<CallsOptions>({ seed: true, search: true, answer: true, chunks: true, lostAs: true }),
+    'options',
+    didYouMean,
+  );
   checkService(text, options);
   const { search = false } = options;
   demand(typeof search === 'boolean', 'search must be true or false', search);

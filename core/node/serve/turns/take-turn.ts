@@ -4,6 +4,7 @@ import { request, type IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
 import { formatValue, validOptions } from '../../client/arguments.ts';
+import { namesOf } from '../../client/option-names.ts';
 import { loopbackAddress } from '../../wire/loopback-http.ts';
 import { ask } from '../../wire/socket.ts';
 import { version } from '../../wire/version.ts';
@@ -22,7 +23,11 @@ type Call = <Name extends keyof TurnCalls>(
 
 const answerWithinMs = 60_000;
 const probeWithinMs = 2000;
-const serveFlags = { servers: '--servers', tickTimeMs: '--tick-time', port: '--port' };
+const serveFlags: Record<Exclude<keyof TestEnsembleOptions, 'check' | 'upstream'>, string> = {
+  servers: '--servers',
+  tickTimeMs: '--tick-time',
+  port: '--port',
+};
 
 /** Waits for as long as other tests have the ensemble. @param address the option `zooServer`. */
 export async function takeTurn(address: unknown): Promise<TestTurn> {
@@ -80,7 +85,11 @@ function remoteEnsemble(connectString: string, call: Call): OpenEnsemble {
 }
 
 function checksIn(options: TestEnsembleOptions): string[] {
-  validOptions(options, ['check', 'upstream', ...Object.keys(serveFlags)], 'zooOptions');
+  validOptions(
+    options,
+    namesOf<TestEnsembleOptions>({ check: true, upstream: true, servers: true, tickTimeMs: true, port: true }),
+    'zooOptions',
+  );
   const otherwise = "set zooServer to '' for an ensemble of this test’s own";
   if (options.upstream !== undefined)
     throw new TypeError(`zooOptions.upstream doesn’t work with zooServer; leave it out, or ${otherwise}`);
