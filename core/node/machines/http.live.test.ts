@@ -258,7 +258,8 @@ const writeTo = (to: string, body: string) => fetch(to, { ...post, body });
 test.for<[string, (to: string, order: object) => Promise<Response>, object]>([
   ['has an option’s name beside others', (to, order) => writeTo(to, log(order)), { priority: 'high', title: 'Fire' }],
   ['has an option’s name, but not its value', (to, order) => writeTo(to, log(order)), { priority: 1 }],
-  ['is plainly posted', (to, order) => fetch(to, { method: 'POST', body: log(order) }), { priority: 'high' }],
+  ['could also be options', (to, order) => writeTo(to, log(order)), { priority: 'high', referrer: '/ad' }],
+  ['is plainly posted', (to, order) => fetch(to, { method: 'POST', body: log(order) }), { integrity: 'sha256-a' }],
   ['is printed first', (to, order) => (inspect(order), writeTo(to, log(order))), { amount: 5 }],
 ])('a body that %s is sent once', async ([, send, order]) => {
   const { url, bodies } = await serve(503);

@@ -20,7 +20,7 @@ const oneOf = (pattern: RegExp) => (value: unknown) => typeof value === 'string'
 const isNumber = (value: unknown) => typeof value === 'number';
 const isBoolean = (value: unknown) => typeof value === 'boolean';
 
-/** Their rarer options, and those that Next.js adds. Data can have a `priority` too, so the value has to fit. */
+/** Their rarer options, and those that Next.js adds. Data can have such a name too, so the value has to fit. */
 const rareOptions = new Map<string, (value: unknown) => boolean>([
   ['integrity', oneOf(/^(sha\d+-|$)/)],
   ['priority', oneOf(/^(high|low|auto)$/)],
@@ -161,7 +161,9 @@ function isContent(value: unknown): boolean {
   );
 }
 
+/** `{ priority: 'high' }` is just as likely to be a body, which must not be sent twice. */
 function hasOnlyRareOptions(init: object): boolean {
+  if (Object.keys(init).every((name) => name === 'priority' || name === 'referrer')) return false;
   return Object.entries(init).every(([name, value]) => rareOptions.get(name)?.(value));
 }
 
