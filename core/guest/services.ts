@@ -3,6 +3,7 @@
 import type { StoreRequest, StoreResult } from '../machines/idempotency/store.ts';
 import type { ProgramEvent, ProgramService } from '../machines/program/protocol.ts';
 import { formatValue, validNumber, validOptions, validText } from '../node/client/arguments.ts';
+import { namesOf } from '../node/client/option-names.ts';
 import type { ZooKeeper } from '../node/client/zookeeper.ts';
 import { namedError, rememberCaller, textOf } from './errors.ts';
 import { ahead, first, gone, nextChange, tryCreate } from './lock-steps.ts';
@@ -45,7 +46,7 @@ function validKey(key: unknown): string {
 }
 
 async function charge(payload: string, options: { key?: unknown } = {}): Promise<unknown> {
-  validOptions(options, ['key']);
+  validOptions(options, namesOf<typeof options>({ key: true }));
   const { key } = options;
   const answer = await send(
     'bank/api',

@@ -1,5 +1,6 @@
 /** What an author adds to the diagram, or hides in it. */
 
+import { designOptions } from '../../machines/program/design-options.ts';
 import {
   volatileFields,
   type DesignMark,
@@ -77,7 +78,8 @@ function quiet(...given: unknown[]): unknown {
 function show(...given: unknown[]): void {
   assertDeclaring('show');
   const shown = running().plan.show;
-  if (typeof given.at(-1) === 'object') shown.times = validOptions('show', given.pop(), ['times']).times !== false;
+  if (typeof given.at(-1) === 'object')
+    shown.times = validOptions('show', given.pop(), designOptions.show).times !== false;
   if (given.length > 1) shown.fromMs = parseInstant(given.shift());
   if (given.length > 0 && given[0] !== Infinity) shown.toMs = parseInstant(given[0]);
   if ((shown.fromMs ?? 0) >= (shown.toMs ?? Infinity))

@@ -1,6 +1,7 @@
 /** The author's `assume`, which says what the search may hold against the design. It changes no run. */
 
-import { faultNames, type FaultAssumption, type FaultName } from '../../machines/program/assumptions.ts';
+import { designOptions } from '../../machines/program/design-options.ts';
+import type { FaultAssumption, FaultName } from '../../machines/program/assumptions.ts';
 import { parseTime, validOptions, validParticipant } from './arguments.ts';
 import { idOf } from './pack.ts';
 import { assertDeclaring, running } from './process.ts';
@@ -9,7 +10,7 @@ export function assume(options: unknown): void {
   assertDeclaring('assume');
   if (options === undefined) throw new TypeError("This needs assumptions. Write assume({ pause: '30s', fail: false })");
   const { plan } = running();
-  for (const [name, value] of Object.entries(validOptions('assume', options, faultNames)))
+  for (const [name, value] of Object.entries(validOptions('assume', options, designOptions.assume)))
     if (value !== undefined) plan.assumed = { ...plan.assumed, [name]: assumptionOf(name as FaultName, value) };
 }
 

@@ -1,5 +1,6 @@
 /** `retry` and `breaker` pass their calls to the shared machines, which run as actors outside the sandbox. */
 
+import { designOptions } from '../../machines/program/design-options.ts';
 import {
   codeAddress,
   designLimits,
@@ -128,7 +129,7 @@ export function retry(options: unknown, given: unknown): Promise<unknown> {
 }
 
 function retrySettings(given: unknown): RetrySettings {
-  const options = validOptions('retry', given, ['tries', 'wait', 'factor', 'maxWait', 'jitter', 'timeout', 'deadline']);
+  const options = validOptions('retry', given, designOptions.retry);
   const deadlineMs = optionalTime(options.deadline, parseDelay);
   const tryTimeoutMs = optionalTime(options.timeout, parseDelay);
   const { tries = deadlineMs === undefined ? 3 : Infinity } = options;
@@ -179,7 +180,7 @@ export function breaker(options?: unknown): AuthorFunction {
 }
 
 function breakerSettings(given: unknown): BreakerSettings {
-  const options = validOptions('breaker', given, ['failures', 'percent', 'window', 'minCalls', 'openFor', 'trials']);
+  const options = validOptions('breaker', given, designOptions.breaker);
   const { failures = 5, percent, window = '10s', minCalls = 5, openFor = '30s', trials = 1 } = options;
   if ((percent === undefined ? (options.window ?? options.minCalls) : options.failures) !== undefined)
     throw new TypeError('A breaker counts either { failures } in a row, or { percent, window, minCalls }');

@@ -1,5 +1,6 @@
 /** The commands of `store`, which follow Redis, and the words on their arrows. The host's machine times the expiries. */
 
+import { designOptions } from '../../machines/program/design-options.ts';
 import { formatLongDuration } from '../../text/duration.ts';
 import { optionalTime, parseDelay, validOptions } from './arguments.ts';
 import type { Fields } from './fields.ts';
@@ -7,20 +8,14 @@ import { formatValue, labelOf } from './labels.ts';
 import { idOf, pack } from './pack.ts';
 import { mark, running } from './process.ts';
 
-const optionNames = {
-  get: [],
-  set: ['ttl', 'ifAbsent', 'ifValue'],
-  del: ['ifValue'],
-  incr: ['ttl'],
-} as const;
-
 /** Keys are drawn whole. */
 const maxKeyLength = 300;
 
-export const storeVerbs = Object.keys(optionNames);
+const verbs = ['get', 'set', 'del', 'incr'] as const;
+export const storeVerbs: readonly string[] = verbs;
 
 export interface StoreCommand {
-  verb: keyof typeof optionNames;
+  verb: (typeof verbs)[number];
   key: string;
   value: unknown;
   ttl: unknown;
@@ -40,10 +35,10 @@ export function parseCommand(name: string, given: readonly unknown[]): StoreComm
     throw new TypeError(`A key has at most ${maxKeyLength} characters. Use a shorter one`);
   if (verb === 'get' && given.length > 1) throw new TypeError("get takes only a key: get('lock:7')");
   const [givenOptions, ...extra] = given.slice(verb === 'set' ? 2 : 1);
-  const options = validOptions(verb, givenOptions, optionNames[verb]);
+  const options = validOptions(verb, givenOptions, designOptions[verb]);
   if (extra.some((each) => each !== undefined) && running().setup.release !== '0.6.0')
     throw new TypeError(
-      `${verb} takes nothing after its options. Put all of them in one object: { ${optionNames[verb].join(', ')} }`,
+      `${verb} takes nothing after its options. Put all of them in one object: { ${designOptions[verb].join(', ')} }`,
     );
   if (verb === 'set' && given.length === 2 && looksLikeOptions(value))
     throw new TypeError("set needs a value before its options: set('lock', me, { ttl: '10s' })");
@@ -55,7 +50,7 @@ export function parseCommand(name: string, given: readonly unknown[]): StoreComm
 
 function looksLikeOptions(value: unknown): boolean {
   const names = typeof value === 'object' && !idOf(value) ? Object.keys(value ?? {}) : [];
-  return names.length > 0 && names.every((name) => (optionNames.set as readonly string[]).includes(name));
+  return names.length > 0 && names.every((name) => (designOptions.set as readonly string[]).includes(name));
 }
 
 const isConditional = ({ ifAbsent, ifValue }: StoreCommand): boolean => ifAbsent || ifValue !== undefined;

@@ -1,5 +1,6 @@
 /** `zookeeper()`: the real client, whose calls are marked as the author wrote them. A session opens on first use. */
 
+import { designOptions } from '../../machines/program/design-options.ts';
 import { designLimits, zookeeperId, type DesignMark } from '../../machines/program/design-protocol.ts';
 import { programSessionMs } from '../../machines/program/protocol.ts';
 import { HeldLock } from '../../node/client/lock.ts';
@@ -41,7 +42,7 @@ export function zookeeper(title: unknown = 'ZooKeeper', options?: unknown): obje
   const { plan, handles, line } = running();
   if (handles.has(zookeeperId)) throw new TypeError('A design has one zookeeper(), which all participants use');
   const { name } = addColumn('zookeeper', title, zookeeperId);
-  const { session: length = programSessionMs, znodes } = validOptions('zookeeper', options, ['session', 'znodes']);
+  const { session: length = programSessionMs, znodes } = validOptions('zookeeper', options, designOptions.zookeeper);
   plan.sessionMs = Math.round(parseTime(length));
   if (plan.sessionMs < 100 || plan.sessionMs > 3_600_000)
     throw new TypeError("A session lasts between '100ms' and '1h'");
