@@ -33,7 +33,10 @@ export default function zootrope(options?: FenceOptions) {
       const kind = fenceKind(info, value);
       const file = fileURL ? fileURLToPath(fileURL) : 'page';
       const firstLine = (position?.start.line ?? 0) + 1;
-      if (!kind) return void warnIfSkipped(info, value, { file, firstLine });
+      if (!kind) {
+        warnIfSkipped(info, value, { file, firstLine });
+        return undefined;
+      }
       removePicture(node, context);
       return { rawHtml: fenceMarkup(value, { file, firstLine, kind }, options) };
     },

@@ -1,5 +1,6 @@
 /** `e2e/fixtures/kept` has traces that the releases themselves recorded. These cover each rule that has changed. */
 import { describe, expect, test } from 'vitest';
+import type { Trace } from '../../../trace/record.ts';
 import { openTrace, simulatedTrace } from '../fixtures/simulated-trace.ts';
 
 const design = (code: string, claim = 'app.isDone') => `const app = participant('App');
@@ -32,7 +33,7 @@ describe.each([
 
   test('is refused once it is altered', async () => {
     const text = JSON.stringify(await simulatedTrace(design(code), release));
-    const altered = JSON.parse(text.replace('["isDone","true"]', '["isDone","1"]'));
+    const altered = JSON.parse(text.replace('["isDone","true"]', '["isDone","1"]')) as Trace;
     expect(await openTrace(altered)).toEqual({ altered: expect.stringMatching(/record \d+; the trace was altered$/) });
   });
 });
