@@ -1,7 +1,9 @@
 import { availableParallelism } from 'node:os';
+import { relative } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nativeSources } from './e2e/native/native-sources.ts';
+import { readFileSeconds } from './e2e/suite/file-seconds.ts';
 import { quickTests } from './e2e/suite/quick-tests.ts';
 import { isQuickSuite, skippedAsLong } from './e2e/suite/sampled.ts';
 
@@ -38,42 +40,13 @@ const shared = {
   provide: { extraCaCerts: process.env['NODE_EXTRA_CA_CERTS'] },
 };
 
-/**
- * The files that take longest, which start first and in this order: if they came last, the other workers would be idle meanwhile.
- * Among the waiting ones, those that start many processes alternate with those that start few.
- */
-export const longest = [
-  'core/node/cli.test.ts',
-  'core/node/cli/command-try.test.ts',
-  'core/node/serve/serve.test.ts',
-  'e2e/manual/examples.long.test.ts',
-  'e2e/kept/browser.long.test.ts',
-  'lessons/kit/tests/fifty-seeds.long.test.ts',
-  'lessons/kit/tests/fifty-runs.long.test.ts',
-  'lessons/kit/tests/search.long.test.ts',
-  'lessons/kit/tests/search-locks.long.test.ts',
-  'e2e/kept/command-line.long.test.ts',
-  'core/node/cli/command-run.long.test.ts',
-  'lessons/kit/exercise/attempts.long.test.ts',
-  'lessons/kit/tests/hashes.long.test.ts',
-  'core/node/client/faults.live.test.ts',
-  'core/node/client/recipes.live.test.ts',
-  'core/node/live/three-servers.live.long.test.ts',
-  'e2e/nemesis/nemesis.live.long.test.ts',
-  'core/simulator/sim/differential.live.long.test.ts',
-  'core/simulator/sim/stalls.live.long.test.ts',
-  'core/node/cli/command-try.live.long.test.ts',
-  'e2e/services/presets.live.long.test.ts',
-  'core/simulator/sim/request-table.ensemble.live.long.test.ts',
-];
-
+/** If the slowest files came last, the other workers would be idle meanwhile. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ moduleId }: TestSpecification) => {
-      const rank = longest.findIndex((file) => moduleId.endsWith(`/${file}`));
-      return rank < 0 ? longest.length : rank;
-    };
-    return (await super.sort(files)).toSorted((a, b) => rankOf(a) - rankOf(b));
+    const recorded = readFileSeconds();
+    const secondsOf = ({ moduleId }: TestSpecification) =>
+      recorded[relative(import.meta.dirname, moduleId).replaceAll('\\', '/')] ?? 0;
+    return (await super.sort(files)).toSorted((a, b) => secondsOf(b) - secondsOf(a));
   }
 }
 
@@ -86,7 +59,7 @@ export const projects = [
   computing('unit-site', { include: ['{core,lessons,web,e2e}/**/*.site.test.ts'] }),
   // Compares our breakers and retries with other libraries. They are a large download, so `npm test` leaves them out.
   computing('references', { include: ['e2e/references/*.test.ts'], globalSetup: ['e2e/install.js'] }),
-  // The long projects take too long for `npm test`: CI runs them.
+  // The long projects take too long for `npm test`. CI runs the files of ci-tests.ts, and `npm run test:all` runs them all.
   computing('long', {
     include: ['{core,lessons,web,e2e}/**/*.long.test.ts'],
     exclude: [...shared.exclude, liveLong, ...simulations, webkit],

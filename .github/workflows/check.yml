@@ -1,5 +1,5 @@
 # Checks every push and pull request. If that passes, it publishes the default branch's site, or releases a tag.
-# Every night, and before a release, it runs the sweeps in full.
+# Every night, and before a release, it runs every test, and the sweeps in full.
 name: Check
 
 on:
@@ -33,6 +33,8 @@ jobs:
       - uses: actions/checkout@v5.0.0
         with:
           persist-credentials: false
+          # CI adds the tests of what has changed.
+          fetch-depth: 0
       # The runner's user owns the checkout and $HOME. Git and Firefox refuse to work as root in another user's folder.
       - run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
       - if: env.RUNS_ALL == 'false'

@@ -1,7 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import { findChromium } from '../servers/find-browsers.ts';
 import { findZooKeeper } from '../servers/find-zookeeper.ts';
+import { announce } from '../servers/finding.ts';
+import { changedFiles } from '../suite/changed-files.ts';
 import { needs } from '../suite/needs.ts';
+import { isSampled, sampleOf } from '../suite/sampled.ts';
 import { followPage } from './examples.ts';
 import { pageFiles, readPage } from './read-page.ts';
 
@@ -9,7 +12,18 @@ import { pageFiles, readPage } from './read-page.ts';
 vi.setConfig({ maxConcurrency: 2 });
 const options = { ...needs(await findZooKeeper(), findChromium()), concurrent: true, timeout: 600_000 };
 
-test.for(pageFiles())('the examples of %s do what it says', options, async (file) => {
+/** CI follows the pages that every user reads, and those that have changed, or a sample if many have. */
+function pagesForCi(): string[] {
+  const first = pageFiles().filter((file) => file === 'README.md' || file.startsWith('docs/start/'));
+  const changed = changedFiles() ?? [];
+  const others = pageFiles().filter((file) => changed.includes(file) && !first.includes(file));
+  const followed = sampleOf(others, 20);
+  const leftOut = others.filter((file) => !followed.includes(file));
+  if (leftOut.length > 0) announce(`only \`npm run test:all\` follows these changed pages: ${leftOut.join(', ')}`);
+  return [...first, ...followed];
+}
+
+test.for(isSampled ? pagesForCi() : pageFiles())('the examples of %s do what it says', options, async (file) => {
   expect(await followPage(readPage(file), false)).toEqual([]);
 });
 

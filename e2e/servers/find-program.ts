@@ -27,6 +27,10 @@ export function findPs(): Finding<string> {
   return findOrInstall(() => outputOf('ps', '-p', String(process.pid)), ['procps'], 'install procps');
 }
 
+export function findGit(): Finding<string> {
+  return findOrInstall(() => versionOf('git', '--version'), ['git'], 'install Git');
+}
+
 /** For a test that runs the `python3` on the PATH. @returns its version. */
 export function findPython(): Finding<string> {
   const install = process.platform === 'darwin' ? 'brew install python' : 'install Python 3';

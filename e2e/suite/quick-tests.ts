@@ -1,4 +1,4 @@
-/** The files of each Vitest project that `npm test` runs: quick ones from every area. CI runs the others too. */
+/** The files of each Vitest project that `npm test` runs: quick ones from every area. CI runs these projects whole. */
 export const quickTests: Readonly<Record<string, string[]>> = {
   unit: [
     'tidy.test.ts',
@@ -20,7 +20,7 @@ export const quickTests: Readonly<Record<string, string[]>> = {
     'lessons/kit/exercise/ledger.test.ts',
     'web/{address,branches,embed,build/manual,build/plugins}/*.test.ts',
     'web/player/experiment.test.ts',
-    'e2e/suite/{steps,test-files}.test.ts',
+    'e2e/suite/{ci-tests,steps,test-files}.test.ts',
   ],
   live: [
     'core/node/client/{client,recipes}.live.test.ts',

@@ -8,6 +8,7 @@ import { findPosix, findSystemFile } from '../servers/find-system-feature.ts';
 import { needs } from './needs.ts';
 import { runSuite } from './run-suite.ts';
 import type { Step } from './steps.ts';
+import { summaryOf } from './summary.ts';
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'zootrope-suite-'))));
@@ -117,4 +118,18 @@ test('an interrupt ends the processes that a step started, and starts no other s
   expect(passed).toBe(false);
   expect(logOf('hangs')).not.toMatch(/^survived/m);
   expect(printed).toMatch(/^next +not run$/m);
+});
+
+test('a step over its budget passes, with a warning and its five slowest files', () => {
+  const files = [1, 2, 3, 4, 5, 6].map((n) => ({ file: `${n}.test.ts`, durationMs: n * 1000, outcomes: [] }));
+  const result = { status: 'passed', startMs: 0, durationMs: 21_000, files } as const;
+  const results = [
+    { ...result, name: 'slow', budgetSeconds: 20 },
+    { ...result, name: 'fine', budgetSeconds: 21 },
+  ];
+  const summary = summaryOf(results, 21_000);
+  expect(summary).toMatch(
+    /Warning: slow took 21 s, and its budget is 20 s\.\n +6 s.*\n(.*\n){3} +2 s.*\n\nStep .* budget\n/,
+  );
+  expect(summary).toMatch(/^slow +0 s +21 s +20 s .*\nfine +0 s +21 s +21 s .*0 failed/m);
 });

@@ -14,6 +14,8 @@ export interface Settings {
   folder: string;
   out: Output;
   signal: AbortSignal;
+  /** Is told of each step that has run. */
+  onResult?: (result: StepResult) => void;
 }
 
 /** Vitest and Playwright print a line for each test that ends. */
@@ -32,8 +34,10 @@ export async function runSuite(steps: readonly Step[], settings: Settings): Prom
   async function run(step: Step, yields: boolean): Promise<'passed' | 'failed'> {
     const startMs = performance.now() - beganMs;
     const { status, files } = await runStep(step, yields, progress, settings);
-    const result = { name: step.name, status, files, startMs, durationMs: performance.now() - beganMs - startMs };
-    ended.set(step.name, result);
+    const { name, budgetSeconds } = step;
+    const result = { name, status, files, startMs, durationMs: performance.now() - beganMs - startMs, budgetSeconds };
+    ended.set(name, result);
+    settings.onResult?.(result);
     const counts = files.length > 0 ? ` (${countsOf([result])})` : '';
     progress.print(`${step.name} ${status} in ${seconds(result.durationMs)}${counts}`);
     if (status === 'failed' && !step.report && !signal.aborted) progress.print(failureOf(step.name, folder));

@@ -2,12 +2,13 @@
  * Runs one of three suites, each of which includes the one before it:
  *
  *   npm test                    quick cases of every area, a real ZooKeeper, and a few journeys on the development server
- *   npm test -- --ci            also format, lint, types, the long tests, the built site and package, and a sample of each sweep
- *   npm run test:all            also the sweeps in full, Firefox, WebKit and kazoo's own suite
+ *   npm test -- --ci            also format, lint, types, all unit tests, the built site and package, and chosen long tests
+ *   npm run test:all            also every long test, the sweeps in full, Firefox, WebKit and kazoo's own suite
  *
  *   npm test -- STEP…           only these steps, and what they need; with --ci or --all, as that suite runs them
  *   npm test -- unit            for example: needs no server, browser or site
  *   npm test -- --ci unit       the same, with every unit test file
+ *   npm test -- --ci --record   also writes each file's time to e2e/suite/file-seconds.json
  *   npm test -- --list          prints the steps and their commands instead; combines with the above
  *
  * As root on Debian or Ubuntu, it installs the system packages that are missing, and names them first.
@@ -28,15 +29,26 @@ async function announceInstalls(steps: readonly Step[]): Promise<void> {
 }
 
 const flag = { type: 'boolean' } as const;
-const { values, positionals } = parseArgs({ options: { all: flag, ci: flag, list: flag }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { all: flag, ci: flag, list: flag, record: flag },
+  allowPositionals: true,
+});
 const named = stepsNamed(positionals);
 const suite = values.all ? 'all' : values.ci ? 'ci' : smallestSuiteOf(named);
 // Read by sampled.ts and needs.ts.
 process.env['ZOOTROPE_SUITE'] = suite;
-const steps = named.length > 0 ? named : stepsOf(suite);
+if (values.record && suite !== 'ci') throw new Error('--record takes the times of CI, so it needs --ci');
+const chosen = named.length > 0 ? named : stepsOf(suite);
+// Imported late, because it loads Vitest.
+const ci = suite === 'ci' ? await import('./ci-steps.ts') : undefined;
+const { steps, notes } = ci?.withCiFiles(chosen) ?? {
+  steps: chosen.map(({ budgetSeconds: _, ...step }) => step),
+  notes: [],
+};
+for (const note of notes) console.log(note);
 
 if (values.list) {
-  for (const { name, command } of steps) console.log(`${name.padEnd(14)} ${command}`);
+  for (const { name, command } of steps) console.log(`${name.padEnd(16)} ${command}`);
 } else {
   console.log(`Steps: ${steps.map(({ name }) => name).join(', ')}`);
   await announceInstalls(steps);
@@ -46,6 +58,7 @@ if (values.list) {
     folder: 'test-results/steps',
     out: process.stdout,
     signal: interrupted.signal,
+    onResult: values.record ? ci!.recordSeconds : undefined,
   });
   process.exitCode = interrupted.signal.aborted ? 130 : passed ? 0 : 1;
 }

@@ -12,7 +12,7 @@ test.each(suites)('the suite %s includes every step that its steps need', (suite
 test('`npm run test:all` runs every Vitest project once', () => {
   const names = projects.map(({ test }) => test!.name as string);
   const run = stepsOf('all')
-    .filter(({ report }) => report === 'vitest')
+    .filter(({ name, report }) => report === 'vitest' && !name.startsWith('newest-node'))
     .flatMap(({ command }) => command.match(/(?<=--project )\S+/g) ?? []);
   expect(run.toSorted()).toEqual(names.toSorted());
 });
@@ -23,9 +23,9 @@ test('`npm test` doesn’t build the site, and CI runs all of its steps', () => 
   expect(stepsOf('ci')).toEqual(expect.arrayContaining(quick));
 });
 
-test('CI leaves only the other browsers and kazoo’s suite to `npm run test:all`', () => {
+test('CI leaves only the other browsers, kazoo’s suite and the newest Node’s slow tests to `npm run test:all`', () => {
   const left = stepsOf('all').filter((step) => !stepsOf('ci').includes(step));
-  expect(left.map(({ name }) => name)).toEqual(['browsers', 'kazoo', 'firefox', 'webkit']);
+  expect(left.map(({ name }) => name)).toEqual(['browsers', 'newest-node-long', 'kazoo', 'firefox', 'webkit']);
 });
 
 test.each([

@@ -18,6 +18,10 @@ export interface Step {
   after?: readonly string[];
   /** The format of the file in which it lists its tests; `$REPORT` in the command is the file's path. */
   report?: 'vitest' | 'playwright' | 'kazoo';
+  /** How long it may take in CI, on two slow cores. Going over gets a warning and never fails, because machines differ. */
+  budgetSeconds?: number;
+  /** How many files it runs at once on two cores. Present if the times of its files are recorded, and must fit its budget. */
+  workers?: number;
 }
 
 function vitest(...projects: string[]): Pick<Step, 'command' | 'report'> {
@@ -26,11 +30,16 @@ function vitest(...projects: string[]): Pick<Step, 'command' | 'report'> {
 }
 
 function vitestRun(filters: string): string {
-  return `vitest run ${filters} --reporter=verbose --reporter=json --outputFile=$REPORT`;
+  return `vitest run ${filters} --reporter=verbose --reporter=./e2e/suite/json-reporter.ts --outputFile=$REPORT`;
 }
 
 /** The client, the wrappers and the stand-ins of `tryCalls`. They rely on details of Node's signals, sockets and `fetch`. */
 const dependsOnNode = ['core/node/client/', 'core/node/machines/', 'core/node/calls/', 'e2e/calls/'];
+
+function onNewestNode(...projects: string[]): Pick<Step, 'command' | 'report'> {
+  const filters = [...projects.map((project) => `--project ${project}`), ...dependsOnNode].join(' ');
+  return { command: `npm exec --yes --package=node@latest -- ${vitestRun(filters)}`, report: 'vitest' };
+}
 
 /** Playwright empties its output folder when it starts, so each step has its own. */
 function playwright(name: string, options: string): Pick<Step, 'name' | 'command' | 'report'> {
@@ -50,7 +59,7 @@ function install(name: string): Pick<Step, 'name' | 'command' | 'processors'> {
 const installs = ['more-packages', 'browsers'];
 
 /** `live-long` can keep every processor busy for minutes. Beside it, checks would report late, and tests with sockets would time out. */
-const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site', 'dev-journeys', 'newest-node'];
+const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site', 'dev-journeys', 'newest-node-long'];
 
 /**
  * Ready steps start in this order. Format, types and lint come first, so that a slip is reported within minutes.
@@ -59,22 +68,47 @@ const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site', 'dev-journ
  * System packages are installed by one step at a time, and never beside a test that uses them: apt may replace a running JVM's files.
  */
 export const steps: readonly Step[] = [
-  { name: 'tools', suite: 'ci', processors: 'none', command: 'node e2e/install.js' },
-  { ...install('unit-packages'), suite: 'quick' },
-  { ...install('packages'), suite: 'quick', needs: ['unit-packages'] },
-  { ...install('more-packages'), suite: 'ci', needs: ['tools', 'packages'] },
+  { name: 'tools', suite: 'ci', budgetSeconds: 60, processors: 'none', command: 'node e2e/install.js' },
+  { ...install('unit-packages'), suite: 'quick', budgetSeconds: 20 },
+  { ...install('packages'), suite: 'quick', budgetSeconds: 45, needs: ['unit-packages'] },
+  { ...install('more-packages'), suite: 'ci', budgetSeconds: 90, needs: ['tools', 'packages'] },
   { ...install('browsers'), suite: 'all', needs: ['more-packages'] },
-  { name: 'core', suite: 'quick', processors: 'one', command: 'npm run build:core' },
-  { name: 'format', suite: 'ci', processors: 'one', command: 'npm run format:check' },
-  { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
-  { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
+  { name: 'core', suite: 'quick', budgetSeconds: 5, processors: 'one', command: 'npm run build:core' },
+  { name: 'format', suite: 'ci', budgetSeconds: 30, processors: 'one', command: 'npm run format:check' },
+  {
+    name: 'types',
+    suite: 'ci',
+    budgetSeconds: 70,
+    processors: 'one',
+    command: 'npm run check',
+    needs: ['core', 'tools'],
+  },
+  {
+    name: 'lint',
+    suite: 'ci',
+    budgetSeconds: 160,
+    processors: 'one',
+    command: 'npm run lint',
+    needs: ['core', 'tools'],
+  },
   // It would use all processors, but reserves one so that the unit tests start beside it.
-  { name: 'site', suite: 'ci', processors: 'one', command: 'npm run build:site', needs: ['core'] },
+  { name: 'site', suite: 'ci', budgetSeconds: 225, processors: 'one', command: 'npm run build:site', needs: ['core'] },
 
-  { name: 'live', suite: 'quick', processors: 'none', ...vitest('live'), needs: ['core', 'packages'], after: installs },
+  {
+    name: 'live',
+    suite: 'quick',
+    budgetSeconds: 110,
+    workers: 4,
+    processors: 'none',
+    ...vitest('live'),
+    needs: ['core', 'packages'],
+    after: installs,
+  },
   {
     name: 'live-long',
     suite: 'ci',
+    budgetSeconds: 310,
+    workers: 4,
     processors: 'none',
     ...vitest('live-long'),
     // Programs of earlier releases run against the whole package, which includes the site.
@@ -82,11 +116,10 @@ export const steps: readonly Step[] = [
     after: beforeLiveLong,
   },
   {
-    name: 'newest-node',
-    suite: 'ci',
+    name: 'newest-node-long',
+    suite: 'all',
     processors: 'one',
-    command: `npm exec --yes --package=node@latest -- ${vitestRun(dependsOnNode.join(' '))}`,
-    report: 'vitest',
+    ...onNewestNode('live', 'live-long', 'long'),
     needs: ['core', 'more-packages'],
     after: ['live', 'unit'],
   },
@@ -104,6 +137,8 @@ export const steps: readonly Step[] = [
   {
     name: 'unit',
     suite: 'quick',
+    budgetSeconds: 440,
+    workers: 3,
     processors: 'one',
     ...vitest('unit'),
     needs: ['core', 'unit-packages'],
@@ -112,24 +147,54 @@ export const steps: readonly Step[] = [
   {
     ...playwright('dev-journeys', '--config e2e/journeys/dev-server'),
     suite: 'quick',
+    budgetSeconds: 150,
     processors: 'one',
     needs: ['packages'],
     after: installs,
   },
-  { name: 'unit-site', suite: 'ci', processors: 'one', ...vitest('unit-site'), needs: ['site'], after: installs },
-  { name: 'publint', suite: 'ci', processors: 'one', command: 'npx publint --strict', needs: ['site'] },
+  {
+    name: 'unit-site',
+    suite: 'ci',
+    budgetSeconds: 45,
+    workers: 3,
+    processors: 'one',
+    ...vitest('unit-site'),
+    needs: ['site'],
+    after: installs,
+  },
+  {
+    name: 'publint',
+    suite: 'ci',
+    budgetSeconds: 35,
+    processors: 'one',
+    command: 'npx publint --strict',
+    needs: ['site'],
+  },
   // It uses the processors while `live-long` waits.
   {
     name: 'simulations',
     suite: 'ci',
+    budgetSeconds: 310,
+    workers: 3,
     processors: 'one',
     ...vitest('simulations'),
     needs: ['core'],
     after: beforeLiveLong,
   },
   {
+    name: 'newest-node',
+    suite: 'ci',
+    budgetSeconds: 110,
+    processors: 'one',
+    ...onNewestNode('unit'),
+    needs: ['core', 'more-packages'],
+    after: ['live-long', 'simulations'],
+  },
+  {
     name: 'long',
     suite: 'ci',
+    budgetSeconds: 240,
+    workers: 3,
     processors: 'all',
     ...vitest('long', 'references'),
     needs: ['site', 'more-packages'],
@@ -139,6 +204,8 @@ export const steps: readonly Step[] = [
   {
     ...playwright('journeys', '--project chromium'),
     suite: 'ci',
+    budgetSeconds: 280,
+    workers: 3,
     processors: 'all',
     needs: ['site', 'more-packages'],
     after: ['live-long', 'simulations'],

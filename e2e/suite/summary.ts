@@ -7,10 +7,12 @@ export interface StepResult {
   /** Since the start of the whole run. */
   startMs: number;
   durationMs: number;
+  budgetSeconds?: number | undefined;
   files: readonly FileResult[];
 }
 
 const slowestFiles = 20;
+const slowestOverBudget = 5;
 const mostFailures = 10;
 const mostNamesPerGroup = 3;
 
@@ -43,7 +45,7 @@ function longSkipsIn(files: readonly FileResult[]): string[] {
   const count = files.reduce((sum, { longSkips = 0 }) => sum + longSkips, 0);
   return count === 0
     ? []
-    : [`Long tests skipped: ${count}. To run them and all other test files: npm test -- --ci`, ''];
+    : [`Long tests skipped: ${count}. To run them and all other unit tests: npm test -- --ci`, ''];
 }
 
 /** A viewer may show only the end of a long log, so the summary repeats what failed. */
@@ -64,26 +66,46 @@ function namesOf(skips: readonly Skip[]): string[] {
   });
 }
 
+const column = (ms: number): string => seconds(ms).padStart(8);
+
+function slowestIn(files: readonly FileResult[], count: number): string[] {
+  return files
+    .toSorted((a, b) => b.durationMs - a.durationMs)
+    .slice(0, count)
+    .map(({ file, durationMs }) => `${column(durationMs)}  ${file}`);
+}
+
+function overBudgetIn(results: readonly StepResult[]): string[] {
+  return results.flatMap(({ name, durationMs, budgetSeconds = Infinity, files }) => {
+    if (Math.round(durationMs / 1000) <= budgetSeconds) return [];
+    const warning = `Warning: ${name} took ${seconds(durationMs)}, and its budget is ${budgetSeconds} s.`;
+    return [warning, ...slowestIn(files, slowestOverBudget), ''];
+  });
+}
+
+function stepTable(results: readonly StepResult[], totalMs: number): string[] {
+  const hasBudgets = results.some(({ budgetSeconds }) => budgetSeconds !== undefined);
+  const rows = results.map((result) => {
+    const { name, status, startMs, durationMs, budgetSeconds, files } = result;
+    if (status === 'blocked') return `${name.padEnd(32)}  not run`;
+    const budget = budgetSeconds === undefined ? '' : column(budgetSeconds * 1000);
+    const outcome = files.length > 0 ? countsOf([result]) : status;
+    return `${name.padEnd(16)}${column(startMs)}${column(durationMs)}${budget}  ${outcome}`;
+  });
+  const headings = ['start', 'time', ...(hasBudgets ? ['budget'] : [])].map((heading) => heading.padStart(8));
+  return [`${'Step'.padEnd(16)}${headings.join('')}`, ...rows, `${'Total'.padEnd(24)}${column(totalMs)}`];
+}
+
 /** The slowest files, the skipped tests, the time of each step, the failed tests, and the counts of all tests on the last line. */
 export function summaryOf(results: readonly StepResult[], totalMs: number): string {
-  const column = (ms: number) => seconds(ms).padStart(8);
   const allFiles = results.flatMap(({ files }) => files);
-  const slowest = allFiles
-    .toSorted((a, b) => b.durationMs - a.durationMs)
-    .slice(0, slowestFiles)
-    .map(({ file, durationMs }) => `${column(durationMs)}  ${file}`);
-  const steps = results.map((result) => {
-    const { name, status, startMs, durationMs, files } = result;
-    if (status === 'blocked') return `${name.padEnd(30)}  not run`;
-    return `${name.padEnd(14)}${column(startMs)}${column(durationMs)}  ${files.length > 0 ? countsOf([result]) : status}`;
-  });
+  const slowest = slowestIn(allFiles, slowestFiles);
   return [
     ...(slowest.length > 0 ? ['Slowest files', ...slowest, ''] : []),
     ...skippedIn(allFiles),
     ...longSkipsIn(allFiles),
-    `${'Step'.padEnd(14)}${'start'.padStart(8)}${'time'.padStart(8)}`,
-    ...steps,
-    `${'Total'.padEnd(22)}${column(totalMs)}`,
+    ...overBudgetIn(results),
+    ...stepTable(results, totalMs),
     '',
     ...failedIn(allFiles),
     countsOf(results),

@@ -5,7 +5,7 @@ import { findKazoo } from '../kazoo/find-kazoo.ts';
 import { findOpenSsl } from '../servers/certificates.ts';
 import { findChromium, findHeadlessChromium, findWebKit, installFirefox } from '../servers/find-browsers.ts';
 import { findFont } from '../servers/find-font.ts';
-import { findPs, findPython } from '../servers/find-program.ts';
+import { findGit, findPs, findPython } from '../servers/find-program.ts';
 import { findZooKeeper } from '../servers/find-zookeeper.ts';
 
 /** By the step that installs them. */
@@ -13,6 +13,7 @@ export const systemPackages: Readonly<Record<string, readonly (() => unknown)[]>
   'unit-packages': [findPython, findKazooPython, findPs],
   packages: [findZooKeeper, findOpenSsl, findHeadlessChromium],
   'more-packages': [
+    findGit,
     findChromium,
     findFont,
     findKazoo,

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { longest, projects as configured } from '../../vitest.config.ts';
+import { projects as configured } from '../../vitest.config.ts';
 import { choicesIn } from './glob-choices.ts';
 import { quickTests } from './quick-tests.ts';
 
@@ -37,10 +37,6 @@ test('every pattern of a project matches a file', () => {
     .flatMap(({ include }) => include)
     .filter((glob) => globSync(glob, { cwd, ignore }).length === 0);
   expect(unused).toEqual([]);
-});
-
-test('the files that start first exist', () => {
-  expect(longest.filter((file) => !testFiles.includes(file))).toEqual([]);
 });
 
 test.each(Object.entries(quickTests))('each quick pattern of %s names files of that project', (name, patterns) => {
