@@ -184,7 +184,7 @@ test('an error keeps its cause in a reply', async () => {
 });
 
 describe('an error arrives without what can’t be sent', () => {
-  const web = 'Array.from({ length: 30 }, () => ({})).map((each, _, all) => Object.assign(each, { all }))';
+  const web = 'Array.from({ length: 30 }, () => ({})).map((each, _, all) => Object.assign(each, { all: [...all] }))';
   test.each([
     ['a function', '{ status: 503, json: () => ({}) }'],
     ['a method of an instance', 'new (class { status = 503; retry = () => 1; })()'],
@@ -203,6 +203,16 @@ describe('an error arrives without what can’t be sent', () => {
       at(0, db, async (me) => { me.own = make(); await api.get().catch((error) => (me.got = error)); });
       ${crash}
       claim('', () => [db.own, db.got].every(({ message, cause }) => message === 'failed' && cause.status === 503));`);
+    expect(findings).toEqual([]);
+  });
+
+  test('and without a cause whose getter throws', async () => {
+    const { findings } = await designOf(`
+      const make = (row) => new Error('failed', { cause: { row, get body() { throw new Error('used'); } } });
+      const api = participant('API', { get() { throw make({}); } });
+      const app = participant('App');
+      at(0, app, (me) => api.get().catch((error) => (me.got = error)));
+      claim('', () => app.got.message === 'failed' && app.got.cause === undefined);`);
     expect(findings).toEqual([]);
   });
 
@@ -228,6 +238,7 @@ describe('a getter that calls a method of a local object', () => {
   test.each([
     '{ items: [1], count() { return this.items.length; } }',
     'new (class { items = [1]; count() { return this.items.length; } })()',
+    'Object.assign(Object.create({ count() { return this.items.length; } }), { items: [1] })',
     '(me.cart = { items: [1], count: () => cart.items.length })',
   ])('is up to date for claims: %s', async (cart) => {
     expect((await design(cart, "claim('', () => db.summary.count === 2)")).findings).toEqual([]);

@@ -77,6 +77,7 @@ describe('a claim that returns no boolean', () => {
     "db.rows.find(({ id }) => id === 2)?.id ?? 'nobody'",
     'db.n > 0 && db.rows.indexOf(7)',
     'db.n > 0 && new Set()',
+    "{ let says = 'fine'; if (db.byId[7].id > 9) says = 'too many'; return says; }",
   ])('is refused if it could hardly be falsy: %s', (claim) =>
     expect(design(claim)).rejects.toMatchObject({ line: 6, message: expect.stringContaining('must be true or false') }),
   );
@@ -97,6 +98,8 @@ describe('a claim that returns no boolean', () => {
     "{ if (db.n > 0) return 'fine'; }",
     'db.rows.find(({ id }) => id === 1)?.id',
     'db.count * 3',
+    'db.n * 9 - db.count',
+    '{ const row = db.rows[0]?.id; return row; }',
     'db.count && -db.count',
     'db.byId[7].id + 1',
   ])('passes with a warning if it can be false: %s', async (claim) => {

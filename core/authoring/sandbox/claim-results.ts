@@ -17,38 +17,49 @@ export function canClaimBeFalse(program: Program, line: number): CanBeFalse {
     if (node.type === 'CallExpression' && isClaim(node) && node.callee.loc!.end.line === line)
       tests.push(...node.arguments.slice(1, 2));
   });
-  const answers = new Set(tests.map((test) => ofCalling(test, namedFunctions(program))));
+  const answers = new Set(tests.map((test) => ofCalling(test, definitionsIn(program))));
   return answers.size === 1 ? [...answers][0]! : 'unknown';
 }
 
-type Functions = ReadonlyMap<string, FunctionNode>;
+/** By a variable's name, all that is assigned to it. */
+type Definitions = ReadonlyMap<string, readonly AnyNode[]>;
 
-function namedFunctions({ body }: Program): Functions {
-  const functions = new Map<string, FunctionNode>();
-  for (const node of body) {
-    if (node.type === 'FunctionDeclaration') functions.set(node.id.name, node);
-    for (const { id, init } of node.type === 'VariableDeclaration' ? node.declarations : [])
-      if (id.type === 'Identifier' && init && 'params' in init) functions.set(id.name, init);
+/** Leaves out the functions inside it, which have variables of their own. */
+function definitionsIn(body: AnyNode): Definitions {
+  const definitions = new Map<string, AnyNode[]>();
+  function define(target: AnyNode | null | undefined, value: AnyNode | null | undefined): void {
+    if (target?.type === 'Identifier' && value)
+      definitions.set(target.name, [...(definitions.get(target.name) ?? []), value]);
   }
-  return functions;
+  recursive(body, undefined, {
+    Function: (node) => define(node.id, node as AnyNode),
+    VariableDeclarator: ({ id, init }) => define(id, init),
+    AssignmentExpression: (node) => define(node.left, node.operator === '=' ? node.right : node),
+  });
+  return definitions;
 }
 
-function ofCalling(callee: AnyNode, functions: Functions): CanBeFalse {
-  if ('params' in callee) return ofFunction(callee, functions);
+/** Follows a name to its definitions, but not twice, since one may refer to itself. */
+function ofName(name: string, definitions: Definitions, of: typeof ofValue): CanBeFalse {
+  const others = new Map([...definitions].filter(([other]) => other !== name));
+  return ofEither(definitions.get(name)?.map((value) => of(value, others)) ?? ['unknown']);
+}
+
+function ofCalling(callee: AnyNode, definitions: Definitions): CanBeFalse {
+  if ('params' in callee) return ofFunction(callee, definitions);
   if (callee.type === 'MemberExpression') return lookups.includes(propertyName(callee) ?? '') ? 'yes' : 'unknown';
-  const named = callee.type === 'Identifier' ? functions.get(callee.name) : undefined;
-  // A function may call itself.
-  return named ? ofFunction(named, new Map([...functions].filter(([, other]) => other !== named))) : 'unknown';
+  return callee.type === 'Identifier' ? ofName(callee.name, definitions, ofCalling) : 'unknown';
 }
 
-function ofFunction({ body }: FunctionNode, functions: Functions): CanBeFalse {
-  if (body.type !== 'BlockStatement') return ofValue(body, functions);
+function ofFunction({ body }: FunctionNode, outer: Definitions): CanBeFalse {
+  if (body.type !== 'BlockStatement') return ofValue(body, outer);
+  const definitions = new Map([...outer, ...definitionsIn(body)]);
   const last = body.body.at(-1);
   const mayFallThrough = last?.type === 'IfStatement' ? !last.alternate : /^(For|While)/.test(last?.type ?? '');
   const answers: CanBeFalse[] = mayFallThrough ? ['yes'] : [];
   recursive(body, undefined, {
     Function() {},
-    ReturnStatement: ({ argument }) => void answers.push(argument ? ofValue(argument, functions) : 'yes'),
+    ReturnStatement: ({ argument }) => void answers.push(argument ? ofValue(argument, definitions) : 'yes'),
   });
   return ofEither(answers);
 }
@@ -57,8 +68,8 @@ function ofEither(answers: readonly CanBeFalse[]): CanBeFalse {
   return answers.includes('yes') ? 'yes' : answers.includes('unknown') ? 'unknown' : 'no';
 }
 
-function ofValue(node: AnyNode, functions: Functions): CanBeFalse {
-  const of = (part: AnyNode): CanBeFalse => ofValue(part, functions);
+function ofValue(node: AnyNode, definitions: Definitions): CanBeFalse {
+  const of = (part: AnyNode): CanBeFalse => ofValue(part, definitions);
   switch (node.type) {
     case 'Literal':
       return node.value ? 'no' : 'yes';
@@ -68,14 +79,15 @@ function ofValue(node: AnyNode, functions: Functions): CanBeFalse {
     case 'NewExpression':
       return 'no';
     case 'Identifier':
-      return node.name === 'undefined' ? 'yes' : 'unknown';
+      return node.name === 'undefined' ? 'yes' : ofName(node.name, definitions, ofValue);
     case 'ChainExpression':
       return 'yes';
     case 'UnaryExpression':
       return node.operator === '!' ? 'yes' : 'unknown';
     case 'BinaryExpression':
       if (node.operator === '+') return isText(node.left) || isText(node.right) ? 'no' : 'unknown';
-      return /^([<>]=?|[!=]==?|in|instanceof)$/.test(node.operator) ? 'yes' : 'unknown';
+      // A comparison, or a difference that can be 0.
+      return /^([<>]=?|[!=]==?|in|instanceof|[-%])$/.test(node.operator) ? 'yes' : 'unknown';
     case 'LogicalExpression':
       return node.operator === '&&' && of(node.left) !== 'no' ? 'yes' : of(node.right);
     case 'ConditionalExpression':
@@ -83,7 +95,7 @@ function ofValue(node: AnyNode, functions: Functions): CanBeFalse {
     case 'ParenthesizedExpression':
       return of(node.expression);
     case 'CallExpression':
-      return ofCalling(node.callee, functions);
+      return ofCalling(node.callee, definitions);
     default:
       return 'unknown';
   }

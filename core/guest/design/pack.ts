@@ -112,9 +112,14 @@ const tagDepth = 2;
 let cause: Cause | undefined;
 
 function encodeCause(marked: Cause, depth: number, graph: Graph | undefined): unknown {
+  const numbered = graph?.numbers.size ?? 0;
   cause = marked;
   try {
     return encode(marked.value, depth, graph);
+  } catch {
+    // One of its getters has thrown. Nothing may refer to the objects that are left out with it.
+    for (const [object, number] of graph?.numbers ?? []) if (number >= numbered) graph!.numbers.delete(object);
+    return { $$: 'undefined' };
   } finally {
     cause = undefined;
   }
@@ -204,7 +209,7 @@ function reachesLocalCode(roots: unknown[]): boolean {
   for (const value of values) {
     if (typeof value === 'function' && !declaredFunctions().includes(value)) return true;
     if (typeof value !== 'object' || value === null || idOf(value) || isConstant(value)) continue;
-    if (!isPlain(value) && isLocalClass(value.constructor)) return true;
+    if (!isPlain(value) && hasLocalPrototype(value)) return true;
     const members = value instanceof Map ? [...value.values()] : value instanceof Set ? [...value] : [];
     for (const member of members) values.add(member);
     for (const key of Object.keys(value)) if (!getterOf(value, key)) values.add(Reflect.get(value, key));
@@ -212,8 +217,13 @@ function reachesLocalCode(roots: unknown[]): boolean {
   return false;
 }
 
-const isLocalClass = (constructor: unknown): boolean =>
-  !declaredClasses().has(constructor) && String(constructor).startsWith('class');
+function hasLocalPrototype(instance: object): boolean {
+  const constructor = instance.constructor as { prototype: unknown } | undefined;
+  if (constructor?.prototype !== Object.getPrototypeOf(instance)) return true;
+  return (
+    !declaredClasses().has(constructor) && !Function.prototype.toString.call(constructor).includes('[native code]')
+  );
+}
 
 function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
