@@ -44,6 +44,7 @@ export interface Lesson extends Model {
     numbers: Readonly<Record<string, RunReader<number | string>>>;
     goal: Check;
     goalClaim: Pick<Claim, 'id' | 'statement'>;
+    work?: Check | undefined;
     alsoScored?: { statement: string; check: Check } | undefined;
     inTime?: Check;
     outcomes?: Outcomes | undefined;
@@ -184,6 +185,8 @@ interface LessonParts<K extends string, C extends string>
   small?: Partial<Settings<NoInfer<K>>>;
   /** The claim that holds if a run went well. It grades the fifty runs of each remedy, and the fault search tries to break it. */
   goal: NoInfer<C>;
+  /** Whether the user's work was done. If not, the run is never green, and the finding's `why` says what is missing. */
+  work?: Check;
   /** A second claim that each of the fifty runs must meet, if the story counts a harm that the goal allows. */
   alsoScored?: NoInfer<C>;
   /** Whether the run also ended in time, or met another lesser aim. A harmless run that didn't is graded late. */
@@ -241,6 +244,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
       numbers: parts.numbers ?? {},
       goal: goal.check,
       goalClaim: { id: parts.goal, statement: goal.statement },
+      work: parts.work,
       alsoScored: parts.alsoScored === undefined ? undefined : parts.claims[parts.alsoScored],
       ...(parts.inTime && { inTime: parts.inTime }),
       outcomes: parts.outcomes,

@@ -48,7 +48,7 @@ const unknown: Finding = { verdict: 'unknown' };
 /** What `whatHappened` needs of a lesson or set. */
 interface Described {
   outcome: readonly OutcomeReader[];
-  story?: { goal: Check; inTime?: Check };
+  story?: { goal: Check; work?: Check | undefined; inTime?: Check };
 }
 
 const outcomesOf = oncePerTrace(() => new Map<Described, RunOutcome>());
@@ -61,7 +61,8 @@ export function whatHappened(model: Described, trace: Trace): RunOutcome {
 
 function judge({ outcome, story }: Described, trace: Trace): RunOutcome {
   const judged = { goal: story?.goal(trace) ?? unknown, inTime: story?.inTime?.(trace) ?? unknown };
-  const notes = outcome.flatMap((read) => read(trace, judged));
+  const read = outcome.flatMap((reader) => reader(trace, judged));
+  const notes = [...read, ...undoneWork(story?.work, trace, read)];
   const harms = notes.flatMap((note) => note.harms ?? []).sort((a, b) => a.seq - b.seq);
   const parts = headingOf(notes, isComplete(trace));
   return {
@@ -71,6 +72,17 @@ function judge({ outcome, story }: Described, trace: Trace): RunOutcome {
     harms,
     facts: notes.map(({ heading: _, harms: __, ...fact }) => fact),
   };
+}
+
+/** Keeps a run from being called harmless unless its work was done. Other notes that find fault with it say more. */
+function undoneWork(work: Check | undefined, trace: Trace, notes: readonly OutcomeNote[]): OutcomeNote[] {
+  const isFaulted = notes.some(({ is, heading }) => is === 'harm' || (is === 'open' && heading));
+  if (!work || isFaulted || !isComplete(trace)) return [];
+  const { verdict, why = 'the work is not done' } = work(trace);
+  if (verdict === 'holds') return [];
+  const [answer, heading] =
+    verdict === 'broken' ? ['no', why] : ['can’t tell', 'the run can’t tell if the work is done'];
+  return [{ id: 'work', says: `Work done: ${answer}`, is: 'open', heading: [`${heading}.`] }];
 }
 
 function headingOf(notes: readonly OutcomeNote[], isWhole: boolean): RunOutcome['parts'] {

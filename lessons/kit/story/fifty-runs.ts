@@ -5,6 +5,9 @@ import type { Lesson } from '../lesson.ts';
 import type { Variant } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
 
+/** How many runs score a remedy. */
+export const scoredRuns = 50;
+
 /** @returns a random value for each knob in `danger`. */
 export function drawDanger(danger: Danger<string>, seed: number): Knobs {
   const draw = streams(seed)('danger');
@@ -18,13 +21,13 @@ export function drawDanger(danger: Danger<string>, seed: number): Knobs {
   );
 }
 
-/** How one of the fifty runs ended. `late`: no harm, but it took too long. */
+/** How one of the fifty runs ended. `late`: no harm, but it took too long or left work undone. */
 export type RunGrade = 'well' | 'late' | 'harm';
 
-export function gradeOf({ story: { goal, alsoScored, inTime } }: Lesson, trace: Trace): RunGrade {
+export function gradeOf({ story: { goal, alsoScored, work, inTime } }: Lesson, trace: Trace): RunGrade {
   if (goal(trace).verdict !== 'holds') return 'harm';
   if (alsoScored && alsoScored.check(trace).verdict !== 'holds') return 'harm';
-  return inTime && inTime(trace).verdict !== 'holds' ? 'late' : 'well';
+  return [work, inTime].some((check) => check && check(trace).verdict !== 'holds') ? 'late' : 'well';
 }
 
 /** The result of one of the fifty runs, with all that is needed to reproduce it. */

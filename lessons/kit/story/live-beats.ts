@@ -140,6 +140,7 @@ function addItem(beat: LiveBeat, item: Item, context: Context): void {
     case 'stop':
     case 'caption':
     case 'rule':
+    case 'proof':
       throw new RangeError(`"${item.key}" needs a lesson's finished run; in a primer, use a goal or a reply`);
   }
 }

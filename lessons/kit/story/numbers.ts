@@ -39,6 +39,12 @@ export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf,
   });
 }
 
+/** @param names what stands between a placeholder's braces. @returns its amount in this run, without rounding. */
+export function amountIn(names: string, lesson: Lesson, trace: Trace, timing?: FaultTiming): number {
+  const [value, less = 0] = names.split(' - ').map((name) => quantity(name, lesson, trace, timing).amount);
+  return value! - less;
+}
+
 interface Quantity {
   amount: number;
   unit: string;

@@ -27,6 +27,7 @@
  *     - goal CONDITION [MOVE; MOVE]: TASK    needs as many different tries as it has moves
  *     - goal until CONDITION [MOVE]: TASK    also met when the handle only passes such a run
  *     - rule: SENTENCE                       appears once the goals are met
+ *     - proof: CLAUSE; CLAUSE                the runs that bear out a cause or a rule: see `proof.ts`
  *     - VARIANT [LABEL] ✓: WHAT IT DOES      a remedy. If one has ✓, each also gets its count over fifty runs, and its cost
  *     - VARIANT/note: SENTENCE               follows its verdict
  *     - VARIANT/at …                         for one remedy or press only
@@ -52,13 +53,16 @@ export type ScriptItem =
   | { is: 'stop'; stop: ScriptStop }
   | { is: 'caption'; lifetime: string; caption: Omit<ScriptCaption, 'lifetime'> }
   | { is: 'reply'; reply: TurnReply; isSuccess: boolean }
-  | { is: 'rule' | 'ask' }
+  | { is: 'rule' | 'ask' | 'proof' }
   | { is: 'miss' | 'lesson'; name: string }
   | { is: 'goal'; when: string; moves: string; isMetInPassing: boolean };
+
+export const blameProofKey = 'proof of the blamed line';
 
 /** @returns undefined for an item of another kind, such as a choice. */
 export function scriptItemIn(key: string, html: string): ScriptItem | undefined {
   if (key === 'rule' || key === 'ask') return { is: key };
+  if (key === 'proof' || key === blameProofKey) return { is: 'proof' };
   const [, verb, name = ''] = /^(\w+) (\S+)$/.exec(key) ?? [];
   if (verb === 'miss' || verb === 'lesson') return { is: verb, name };
   const [, option, rest = key] = /^([^[]+?)\/((?:at |until |caption |if |else).*)$/.exec(key) ?? [];

@@ -12,7 +12,7 @@ import { allServedIn } from '../../timing-not-load/checks.ts';
 import { meansFor } from '../fixtures/means.ts';
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
-import { type RunGrade, type GradedRun, gradedRuns } from '../story/fifty-runs.ts';
+import { type RunGrade, type GradedRun, gradedRuns, scoredRuns } from '../story/fifty-runs.ts';
 import { storyOf } from '../story/story-of.ts';
 
 /** The fifty runs of one remedy. */
@@ -41,7 +41,7 @@ function rowOf(lesson: Lesson, remedy: string): Row {
     if (lesson.id in costChecks) costs.push(costChecks[lesson.id](trace).measured);
     return finding;
   };
-  const runs = [...gradedRuns({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), 50)];
+  const runs = [...gradedRuns({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), scoredRuns)];
   return { remedy, runs, unknown, costs: costs.sort((a, b) => a - b) };
 }
 

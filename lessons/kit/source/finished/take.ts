@@ -113,10 +113,10 @@ export function replyTo(script: BeatScript, pick: ReaderPick, { fits }: PickedRu
 function verdictOf(lesson: Lesson, script: BeatScript, pick: ReaderPick, picked: PickedRun): TakeVerdict {
   const { trace, fits, fill } = picked;
   const { isHarmed, says } = whatHappened(lesson, trace);
-  const { inTime, outcomes } = lesson.story;
+  const { work, inTime, outcomes } = lesson.story;
   const reply = replyTo(script, pick, picked);
   const filled = (text: string | undefined): string | undefined => text && ifItHappens(() => fill(text));
-  const isLate = reply?.isAmiss === true || inTime?.(trace).verdict === 'broken';
+  const isLate = reply?.isAmiss === true || [work, inTime].some((check) => check?.(trace).verdict === 'broken');
   const harmless = isLate ? 'late' : 'well';
   const grade = isHarmed ? 'harm' : harmless;
   const judged = {
