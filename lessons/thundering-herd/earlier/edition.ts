@@ -32,11 +32,18 @@ const pool =
     return { ...poolFiller(servers), ...all };
   };
 
+/** `run --json` also lists this edition's claims for today's runs, in which tasks arrive one by one. */
+function withTasks(checkOf: (knobs: Knobs) => Check): Check {
+  return (trace) =>
+    'tasks' in trace.header.knobs
+      ? checkOf(trace.header.knobs as Knobs)(trace)
+      : { verdict: 'unknown', why: 'this run has no fixed number of tasks' };
+}
+
 /** Each worker picks a task at random. All workers except one per picked task lose their first claim. */
-const mostGetNothing: Check = (trace) => {
-  const { tasks, workers } = trace.header.knobs as Knobs;
-  return firstTriesLost(workers - expectedWins(tasks, workers), 2 * Math.sqrt(Math.min(tasks, workers)))(trace);
-};
+const mostGetNothing = withTasks(({ tasks, workers }) =>
+  firstTriesLost(workers - expectedWins(tasks, workers), 2 * Math.sqrt(Math.min(tasks, workers))),
+);
 
 const fewFail = failedClaimsATask(2);
 const all = ['as-written', 'fifty', 'wait', 'turns', 'home'];
@@ -91,7 +98,7 @@ const released = edition({
     },
     'all-done': {
       statement: 'Every task is claimed by one worker, and finished.',
-      check: (trace) => tasksDone(trace.header.knobs['tasks']!)(trace),
+      check: withTasks(({ tasks }) => tasksDone(tasks)),
       of: all,
     },
     granted: {
