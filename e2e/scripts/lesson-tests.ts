@@ -11,6 +11,7 @@ const perLessonTests = [
   'tests/lessons.long.test.ts',
   'tests/takes.long.test.ts',
   'tests/proofs.long.test.ts',
+  'tests/gates.long.test.ts',
   'tests/fifty-seeds.long.test.ts',
   'stage-code.test.ts',
   'outcome/outcome.long.test.ts',

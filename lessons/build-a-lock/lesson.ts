@@ -16,6 +16,7 @@ import { lesson } from '../kit/lesson.ts';
 import { recordOf, topic, who } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { enters, hears, last } from '../kit/story/events.ts';
+import { waitersServed } from '../kit/outcome/work.ts';
 import { lockLane, stuck, workerLane } from './lanes.ts';
 
 const named = ['ana', 'bo', 'cleo', 'dan'];
@@ -162,6 +163,7 @@ export default lesson({
   calm: { diesAtMs: 0 },
   outcome: [turns],
   goal: 'takes-turns',
+  work: waitersServed,
   claims: {
     stuck: { statement: 'Bo never gets the lock.', check: reached(getsTheLock('bo')) },
     'takes-turns': {

@@ -1,3 +1,4 @@
+import { writesOf } from '../../core/analysis/facts/writes.ts';
 import { handedOn } from '../../core/analysis/check/handed-on.ts';
 import { all, reached } from '../../core/analysis/check/verdict.ts';
 import { heartbeatWhileHung } from '../../core/analysis/facts/sessions.ts';
@@ -7,6 +8,7 @@ import { lock } from '../../core/pictures/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears } from '../kit/story/events.ts';
 import { handover, stuckInLine } from '../kit/outcome/locks.ts';
+import { doneIf } from '../kit/outcome/work.ts';
 import { boFinishes, boGetsHisTurn, keptWhileAlive, turnSpoiled, lostAlive } from './checks.ts';
 import { claimsOf } from './claims.ts';
 import { earlier } from './earlier/edition.ts';
@@ -130,6 +132,7 @@ show 82 s`,
   },
   outcome: [lostAlive, stuckInLine, turnSpoiled, handover],
   goal: 'work-goes-on',
+  work: doneIf((trace) => writesOf(trace).some(({ isAccepted }) => isAccepted), 'the report is never written'),
   inTime: handedOn(1000),
   outcomes: { well: 'a report', late: 'late', harm: 'no report' },
   claims: {

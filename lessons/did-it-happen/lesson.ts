@@ -23,6 +23,7 @@ import { at, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { emits, enters, hears, last } from '../kit/story/events.ts';
 import { chargeCount } from '../kit/outcome/calls.ts';
+import { doneIf } from '../kit/outcome/work.ts';
 
 const knobs = {
   network: choice('On the network', ['nothing lost', 'request lost', 'answer lost']),
@@ -245,6 +246,7 @@ show 14 s`,
   },
   outcome: [chargeCount(() => 1), toldOfPayment],
   goal: 'pays-once',
+  work: doneIf((trace) => chargesOf(trace).length > 0, 'the order is never paid'),
   claims: {
     'paid-again': {
       statement: 'Ana pays more than once for one book.',

@@ -1,10 +1,13 @@
-import { harmAt } from '../../core/analysis/check/harm.ts';
+import { harmAt, neverHappens } from '../../core/analysis/check/harm.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { shipmentsIn } from '../../core/analysis/facts/charges.ts';
+import { errorIn } from '../../core/analysis/facts/calls.ts';
+import { chargesOf, shipmentsIn } from '../../core/analysis/facts/charges.ts';
+import { isComplete, stepsOn } from '../../core/analysis/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { counted } from '../../core/text/count.ts';
 import { times, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
+import { doneIf } from '../kit/outcome/work.ts';
 
 /** A retry uses the key of the same order. */
 export function ordersIn({ records }: Trace): number {
@@ -32,4 +35,21 @@ export const extraShipments: OutcomeReader = (trace) => {
     .slice(ordersIn(trace))
     .map((step) => harmAt(step, 'broken-rule', 'the order is shipped again.'));
   return [topic('shipments', 'Shipments').harm(harms, answer, heading)];
+};
+
+export const shipsEveryOrder: Check = doneIf(
+  (trace) => shipmentsIn(trace).length >= ordersIn(trace),
+  'Ana has paid, and her parcel waits for her next try',
+);
+
+/** A request finds an error stored under its key, so no retry will get past it. */
+export function isErrorSaved(trace: Trace): boolean {
+  return stepsOn(trace, 'consulted').some(({ effects }) => effects.map(errorIn).includes('keyError'));
+}
+
+export const lostParcel: OutcomeReader = (trace) => {
+  const isLost = chargesOf(trace).length > 0 && shipmentsIn(trace).length === 0 && isErrorSaved(trace);
+  if (!isLost || !isComplete(trace)) return [];
+  const harm = neverHappens(trace, 'phone', 'Ana has paid, and never gets her parcel.');
+  return [topic('shipments', 'Shipments').harm([harm], 'none')];
 };

@@ -16,7 +16,7 @@ import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';
 import { chargeCount } from '../kit/outcome/calls.ts';
-import { extraShipments, ordersIn, shipsOnce } from './checks.ts';
+import { extraShipments, ordersIn, shipsOnce, isErrorSaved, lostParcel, shipsEveryOrder } from './checks.ts';
 import { gap, oneRequest, storedKey } from './lanes.ts';
 
 const knobs = {
@@ -110,8 +110,7 @@ export default lesson({
   },
   conditions: {
     'last-tap-stopped': (trace) => chargesOf(trace).length < servers.length,
-    'error-saved': (trace) =>
-      stepsOn(trace, 'consulted').some(({ effects }) => effects.map(errorIn).includes('keyError')),
+    'error-saved': isErrorSaved,
   },
   numbers: {
     charges: (trace) => chargesOf(trace).length,
@@ -190,9 +189,10 @@ export default lesson({
   danger: { trouble: [0, 2], apartMs: [1, 10_000, 'low'] },
   calm: { trouble: 0, apartMs: 3000 },
   onlookers: ['phone'],
-  outcome: [chargeCount(ordersIn), extraShipments],
+  outcome: [chargeCount(ordersIn), extraShipments, lostParcel],
   goal: 'pays-once',
-  outcomes: { well: 'no duplicate', late: 'slow', harm: 'charged or shipped again' },
+  work: shipsEveryOrder,
+  outcomes: { well: 'one of each', late: 'needs another tap', harm: 'wrong charge or parcel' },
   claims: {
     'pays-again': {
       statement: 'Ana pays more than once, though every request has the same key.',

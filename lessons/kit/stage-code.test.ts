@@ -52,7 +52,7 @@ test.each([
   ['two-holders', ['ana: await report.write(text); assumes I hold it']],
   ['two-holders/long-session', []],
   ['two-holders/corrected', []],
-  ['lost-watch', ["ana: '/price', refresh); // watch assumes it will fire"]],
+  ['lost-watch', ['ana: await refresh(); only the first session']],
   ['lost-watch/only-watches', ["ana: zk.exists('/price', refresh)); doesn’t read again"]],
   // She uses an old price only while she is cut off.
   ['lost-watch/also-reads', []],

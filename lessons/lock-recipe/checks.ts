@@ -1,6 +1,7 @@
 import { harmAt } from '../../core/analysis/check/harm.ts';
 import { wokenAtOnce } from '../../core/analysis/check/herd.ts';
-import { openPlaces } from '../../core/analysis/facts/lock-queue.ts';
+import { findOverlaps, beliefsOf } from '../../core/analysis/facts/overlaps.ts';
+import { openPlaces, placesOf, type QueueEntry } from '../../core/analysis/facts/lock-queue.ts';
 import { writesOf } from '../../core/analysis/facts/writes.ts';
 import { isComplete, type Step, stepsInto, stepsOf, effectsIn } from '../../core/analysis/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
@@ -68,6 +69,23 @@ export const lostUpdate: OutcomeReader = (trace) => {
   );
   return [note.harm(harms, `yes, ${at(lost.atMs)}`, heading)];
 };
+
+/** The lock let two in, or somebody went in without looking after the one ahead had left the line. */
+export function whyLucky(trace: Trace): string | undefined {
+  const places = placesOf(trace);
+  const unchecked = places.find(({ acquired, who: name }, at) => {
+    const ahead = places[at - 1];
+    const entry = stepsInto(trace, `${name}/lock`, 'held')[0];
+    return acquired && ahead && !ahead.acquired && entry?.event.type === 'notified' && isAbandoned(ahead, entry);
+  });
+  if (findOverlaps(beliefsOf(trace, 'lock')).length > 0) return 'two hold the lock at once, but no sale is lost';
+  return unchecked && `${who(unchecked.who)} goes in without looking, and nobody happens to be ahead`;
+}
+
+/** Whether this is the znode whose deletion the notification reports. */
+function isAbandoned({ who: name }: QueueEntry, { event }: Step): boolean {
+  return String(event['path']).includes(`/${name}-lock-`);
+}
 
 /** What it costs ZooKeeper to hand a lock from one to the next. */
 export const requestsPerTurn: OutcomeReader = (trace) => {

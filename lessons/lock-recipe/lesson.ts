@@ -15,8 +15,16 @@ import { waitingLine } from '../../core/pictures/lanes/line.ts';
 import { lesson, type StoryFault } from '../kit/lesson.ts';
 import { citedBy, enters, hears, last, type Match } from '../kit/story/events.ts';
 import { twoHolders, handover } from '../kit/outcome/locks.ts';
+import { luck, waitersServed } from '../kit/outcome/work.ts';
 import { crowding, inStock, namesOf } from './cast.ts';
-import { noLostUpdate, requestsATurn, requestsPerTurn, lostUpdate, secondReadOfLostUpdate } from './checks.ts';
+import {
+  noLostUpdate,
+  requestsATurn,
+  requestsPerTurn,
+  lostUpdate,
+  secondReadOfLostUpdate,
+  whyLucky,
+} from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { bothWork, contender, stock } from './lanes.ts';
 
@@ -166,8 +174,9 @@ export default lesson({
   },
   danger: { leaves: [0, 1], leaver: [0, 2], leavesAtMs: [2500, 4000], contenders: [4, 4] },
   calm: { contenders: 2, leaver: nobody },
-  outcome: [lostUpdate, twoHolders, requestsPerTurn, handover],
+  outcome: [lostUpdate, luck(whyLucky), twoHolders, requestsPerTurn, handover],
   goal: 'no-lost-update',
+  work: waitersServed,
   inTime: handedOn(500),
   outcomes: { well: 'right count', late: 'slow', harm: 'a sale is lost' },
   claims: {

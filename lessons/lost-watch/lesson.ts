@@ -142,6 +142,7 @@ export default lesson({
   onlookers: ['bo'],
   outcome: [latestPrice, aside(expiredSessions)],
   goal: 'catches-up',
+  work: catchesUp,
   inTime: hearsPromptly,
   outcomes: { well: 'catches up', late: 'slow', harm: 'never hears' },
   claims: {

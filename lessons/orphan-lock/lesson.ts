@@ -9,6 +9,7 @@ import { lesson } from '../kit/lesson.ts';
 import { enters, last, type Match } from '../kit/story/events.ts';
 import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
 import { stuckInLine, handover } from '../kit/outcome/locks.ts';
+import { waitersServed } from '../kit/outcome/work.ts';
 import { bosWait, bosZnode, place, stuck, waiter, withRestart } from './lanes.ts';
 
 const knobs = {
@@ -151,6 +152,7 @@ show 30 s`,
   },
   outcome: [stuckInLine, handover],
   goal: 'somebody-gets-it',
+  work: waitersServed,
   inTime: handedOn(1000),
   outcomes: { well: 'no delay', late: 'delayed', harm: 'stuck' },
   claims: {

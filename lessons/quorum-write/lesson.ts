@@ -7,6 +7,7 @@ import { lesson } from '../kit/lesson.ts';
 import { isSaved, servers } from '../kit/quorum/checks.ts';
 import { answer, serverLanesIn } from '../kit/quorum/lanes.ts';
 import { hears, last, type Match } from '../kit/story/events.ts';
+import { doneIf } from '../kit/outcome/work.ts';
 import { answerIn, currency, failedIsUnseen, keptBy, paymentSeen, reader, readingIn } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { reading } from './lanes.ts';
@@ -71,6 +72,7 @@ export default lesson({
   onlookers: ['bo'],
   outcome: [paymentSeen],
   goal: 'as-told',
+  work: doneIf((trace) => isSaved(trace).verdict === 'holds', 'the payment isn’t saved'),
   inTime: isSaved,
   outcomes: { well: 'saved', late: 'failed unseen', harm: 'failed, but Bo saw it' },
   claims: {

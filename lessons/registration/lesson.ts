@@ -14,6 +14,7 @@ import { registryScene } from '../kit/registry-scene.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
+import { anaIsReachable } from '../kit/outcome/work.ts';
 import { ana, anasZnode, newProcess, notFound } from './lanes.ts';
 
 const path = '/services/ana';
@@ -159,6 +160,7 @@ show 25 s`,
   },
   outcome: [stillListed, aside(expiredSessions)],
   goal: 'found-again',
+  work: anaIsReachable,
   outcomes: { well: 'found', late: 'found late', harm: 'not found' },
   claims: {
     'takes-another': {

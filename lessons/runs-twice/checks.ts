@@ -1,4 +1,5 @@
 import { harmAt, neverHappens } from '../../core/analysis/check/harm.ts';
+import { deathOf } from '../../core/analysis/facts/faults.ts';
 import { isComplete, stepsWith } from '../../core/analysis/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/analysis/check/verdict.ts';
 import { type Bill, billReader } from '../../core/analysis/facts/bills.ts';
@@ -51,3 +52,10 @@ export const leftOut: OutcomeReader = (trace) => {
   const heading = `${share(measured, customers, 'customers', ['gets', 'get'])} no bill.`;
   return [note.harm([neverHappens(trace, 'customers', heading)], `${measured} of ${customers}`)];
 };
+
+/** Without keys, a crash is harmless only if it misses the job. */
+export function whyLucky(trace: Trace): string | undefined {
+  const bills = billingRequestsIn(trace);
+  if (!deathOf(trace, 'ana') || bills.some(({ key }) => key !== undefined)) return undefined;
+  return `Ana crashes ${bills.some(({ who }) => who === 'ana') ? 'after her last' : 'before her first'} bill`;
+}

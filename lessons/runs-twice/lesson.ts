@@ -14,7 +14,8 @@ import { choice, ms } from '../kit/knobs.ts';
 import { lock } from '../../core/pictures/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
 import { emits, enters, last } from '../kit/story/events.ts';
-import { customers, nobodyLeftOut, nobodyTwice, billedTwice, leftOut } from './checks.ts';
+import { luck } from '../kit/outcome/work.ts';
+import { customers, nobodyLeftOut, nobodyTwice, billedTwice, leftOut, whyLucky } from './checks.ts';
 import { billed, note, replica } from './lanes.ts';
 
 const [path, notePath] = ['/billing-lock', '/billed-03-01'];
@@ -159,8 +160,9 @@ export default lesson({
   },
   danger: { lateMs: [0, 60_000, 'low'], fate: [0, 1], crashMs: [0, 20_000] },
   calm: { ifTaken: 1, fate: 0 },
-  outcome: [billedTwice, leftOut],
+  outcome: [billedTwice, leftOut, luck(whyLucky)],
   goal: 'billed-once',
+  work: nobodyLeftOut,
   claims: {
     'one-at-a-time': {
       statement: 'The lock works: at no time do both believe that they hold it.',

@@ -24,6 +24,7 @@ import { readLog } from './read-log.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { expiredSessions, lostConnections, mayHideExpiry, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
+import { anaIsReachable } from '../kit/outcome/work.ts';
 
 const { zooKeeper38, zooKeeper393 } = clientPresets;
 const reopening = { ...zooKeeper38, afterExpiry: 'opensAnother' } as const;
@@ -194,6 +195,7 @@ show 25 s`,
   },
   outcome: [connectedInVain, stillListed, aside(expiredSessions), lostConnections],
   goal: 'back-on-the-list',
+  work: anaIsReachable,
   alsoScored: 'never-fooled',
   outcomes: { well: 'listed', late: 'slow', harm: 'off the list' },
   claims: {

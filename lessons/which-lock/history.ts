@@ -1,4 +1,5 @@
 import { oncePerTrace, type Interval, type Step } from '../../core/analysis/facts/steps.ts';
+import { faultRecordsOf, killed } from '../../core/analysis/facts/faults.ts';
 import { type Holding, leasesOf } from '../../core/analysis/facts/holdings.ts';
 import { beliefsOf } from '../../core/analysis/facts/overlaps.ts';
 import { type ResourceWrite, writesOf } from '../../core/analysis/facts/writes.ts';
@@ -37,6 +38,13 @@ export function boGotMs({ turns }: History): number {
 export function isTakenAway({ turns: [turn], beliefs: [belief], writes }: History): boolean {
   const doneMs = writes.find(({ who }) => who === 'ana')?.atMs ?? belief?.toMs ?? 0;
   return turn !== undefined && turn.toMs < doneMs;
+}
+
+/** Its server crashed before this time, and ended Ana's turn as it came back. */
+export function isWipedBefore(trace: Trace, { id, turns: [turn] }: History, atMs: number): boolean {
+  return faultRecordsOf(trace).some(
+    (record) => killed(record) === id && record.atMs < atMs && record.fault.toMs === turn?.toMs,
+  );
 }
 
 /** @returns `Redis and etcd`. */

@@ -2,8 +2,18 @@ import { isLate, writesOf } from '../../core/analysis/facts/writes.ts';
 import { counted } from '../../core/text/count.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, emits } from '../kit/story/events.ts';
+import { luck } from '../kit/outcome/work.ts';
 import { knobs, locks, only, otherStarts, starts, faultChoice, chosenFault, workers } from './cast.ts';
-import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite, eachLock } from './checks.ts';
+import {
+  exactly,
+  isStuck,
+  isWrittenLate,
+  nobodyStuck,
+  noLateWrite,
+  eachLock,
+  everyReportWritten,
+  whyLucky,
+} from './checks.ts';
 import { anasLastWrite, historiesOf, isTakenAway, servicesWhere } from './history.ts';
 import { ana, anaUnderStage, bo, crashedServers, lockLane } from './lanes.ts';
 
@@ -131,8 +141,9 @@ export default lesson({
     troubleFromMs: [1000, 3500],
   },
   calm: { trouble: faultChoice('nothing') },
-  outcome: [eachLock],
+  outcome: [eachLock, luck(whyLucky)],
   goal: 'no-late-write',
+  work: everyReportWritten,
   inTime: nobodyStuck,
   outcomes: { well: 'safe', late: 'stuck', harm: 'late write' },
   claims: {

@@ -35,7 +35,7 @@ export const lateWrite: OutcomeReader = (trace) => {
     return [note('well', `refused, ${at(refused.atMs)}`, `${who(refused.who)}’s late write is refused.`, refused.atMs)];
   // “No harm done” would hide that the lock has failed.
   if (overlap(trace, 'Two holders', 'lock').is === 'open' && isComplete(trace))
-    return [note('open', 'no', 'Two holders at once, but no late write this time.')];
+    return [note('open', 'no', 'Lucky: two holders at once, but no late write this time.')];
   if (!last) return [no(trace, note, 'Nobody writes.')];
   const isAlone = writes.every((write) => write.who === last.who);
   return [no(trace, note, isAlone ? `Only ${who(last.who)} writes.` : `${who(last.who)} writes last.`)];

@@ -77,7 +77,7 @@ describe('two holders', () => {
 
   test('two holders are not called harmless, even if the writes come in order', () => {
     expect(ran(twoHolders, 'as-written', { silenceMs: 12_500 })).toMatchObject({
-      says: 'Two holders at once, but no late write this time.',
+      says: 'Lucky: two holders at once, but no late write this time.',
       isHarmed: false,
     });
   });

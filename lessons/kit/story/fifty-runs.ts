@@ -3,6 +3,7 @@ import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import type { Danger } from '../knobs.ts';
 import type { Lesson } from '../lesson.ts';
 import type { Variant } from '../model.ts';
+import { whatHappened } from '../outcome/outcome.ts';
 import { choicesOf, play } from '../run.ts';
 
 /** How many runs score a remedy. */
@@ -24,9 +25,11 @@ export function drawDanger(danger: Danger<string>, seed: number): Knobs {
 /** How one of the fifty runs ended. `late`: no harm, but it took too long or left work undone. */
 export type RunGrade = 'well' | 'late' | 'harm';
 
-export function gradeOf({ story: { goal, alsoScored, work, inTime } }: Lesson, trace: Trace): RunGrade {
+export function gradeOf(lesson: Lesson, trace: Trace): RunGrade {
+  const { goal, alsoScored, work, inTime } = lesson.story;
   if (goal(trace).verdict !== 'holds') return 'harm';
   if (alsoScored && alsoScored.check(trace).verdict !== 'holds') return 'harm';
+  if (whatHappened(lesson, trace).isHarmed) return 'harm';
   return [work, inTime].some((check) => check && check(trace).verdict !== 'holds') ? 'late' : 'well';
 }
 

@@ -67,9 +67,10 @@ export function proofIn(text: string, scope: ProofScope): ProofClause[] {
 function trendIn(text: string, scope: ProofScope): TrendClause | undefined {
   const [, number, trend, run = ''] = /^(\{.+\}) (grows|shrinks|stays) in (.+)$/.exec(text) ?? [];
   if (number === undefined) return undefined;
-  const [, start, values = ''] = /^(.+ (?:with|and) (?:fault for|\w+)) (.+, .+, .+)$/.exec(run) ?? [];
-  if (start === undefined) throw new RangeError(`end "${text}" with three values or more: "with KNOB 1, 2, 4"`);
-  const runs = values.split(', ').map((value) => runIn(`${start} ${value}`, scope));
+  const [, start, values = ''] = /^(.+ (?:with|and) (?:fault for|\w+)) (.+, .+)$/.exec(run) ?? [];
+  const runs = start === undefined ? [] : values.split(', ').map((value) => runIn(`${start} ${value}`, scope));
+  if (runs.length < (trend === 'stays' ? 2 : 3))
+    throw new RangeError(`end "${text}" with three values or more: "with KNOB 1, 2, 4"`);
   return { text, number, trend: trend as TrendClause['trend'], runs };
 }
 

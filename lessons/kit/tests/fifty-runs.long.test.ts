@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Finding } from '../../../core/analysis/check/verdict.ts';
+import { oncePerTrace } from '../../../core/analysis/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { isSampled, sampleOf } from '../../../e2e/suite/sampled.ts';
 import { findLesson } from '../choose.ts';
@@ -35,12 +36,12 @@ const costChecks: Record<string, (trace: Trace) => Finding> = {
 function rowOf(lesson: Lesson, remedy: string): Row {
   let unknown = 0;
   const costs: number[] = [];
-  const goal = (trace: Trace) => {
+  const goal = oncePerTrace((trace: Trace) => {
     const finding = lesson.story.goal(trace);
     if (finding.verdict === 'unknown') unknown++;
     if (lesson.id in costChecks) costs.push(costChecks[lesson.id](trace).measured);
     return finding;
-  };
+  });
   const runs = [...gradedRuns({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), scoredRuns)];
   return { remedy, runs, unknown, costs: costs.sort((a, b) => a - b) };
 }

@@ -35,7 +35,7 @@ test.each([
   ['harm in as-written; not harm in corected', 'did you mean "corrected"?'],
   ['harm in as-written; not hram in corrected', 'did you mean "harm"?'],
   ['harm in as-written; not harm in as-written with fault soon', 'as in "fault at 2 s for 20 s"'],
-  ['{bo-takes-the-lock} stays in as-written with fault for 15 s, 20 s', 'three values or more'],
+  ['{bo-takes-the-lock} grows in as-written with fault for 15 s, 20 s', 'three values or more'],
 ])('a false or malformed proof is reported at its line: %s', (proof, problem) => {
   expect(problemsIn(`- proof: ${proof}`)).toEqual([expect.stringMatching(/^4: /)]);
   expect(problemsIn(`- proof: ${proof}`)[0]).toContain(problem);
@@ -50,8 +50,8 @@ test.each([
 
 test('the ending and the blamed line each need a proof', () => {
   expect(problemsIn('', '')).toEqual([
-    expect.stringContaining('2: the stage blames a line here'),
     expect.stringContaining('6: this beat states a rule'),
+    expect.stringContaining('6: the stage blames a line'),
   ]);
 });
 

@@ -5,7 +5,7 @@ export const flawNotes = {
   persistentLock: 'outlives my session',
   looksOnce: 'assumes I’m next',
   lostDelete: 'assumes it’s gone',
-  lostWatch: 'assumes it will fire',
+  lostWatch: 'only the first session',
   noReread: 'doesn’t read again',
   unboundedCalls: 'assumes a free slot',
   unsafeRetry: 'assumes retry is safe',

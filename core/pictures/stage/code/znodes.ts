@@ -54,10 +54,7 @@ export function followerCode(program: Program): Lines {
     { text: 'async function refresh() {' },
     { text: '  try {' },
     { text: '    const { data } = await zk.getData(', at: ['follower:reading'] },
-    {
-      text: `      '${path}'${setsWatch ? ', refresh); // watch' : ');'}`,
-      ...(setsWatch && inNewSession === undefined && { flaw: flaw(flawNotes.lostWatch) }),
-    },
+    { text: `      '${path}'${setsWatch ? ', refresh); // watch' : ');'}` },
     { text: '    show(String(data));', at: ['follower:following'], values: knownValues(program, 'follower', path) },
     pollMs !== undefined && { text: `    setTimeout(refresh, ${pollMs});` },
     { text: '  } catch { setTimeout(refresh, 1000); }', at: ['follower:waiting'] },
@@ -71,7 +68,7 @@ export function followerCode(program: Program): Lines {
     inNewSession === 'reads' && { text: "zk.on('expired', refresh);" },
     inNewSession === 'watches' && { text: "zk.on('expired', () =>" },
     inNewSession === 'watches' && { text: `  ${watch});`, at: watching, flaw: flaw(flawNotes.noReread) },
-    { text: 'await refresh();' },
+    { text: 'await refresh();', ...(setsWatch && inNewSession === undefined && { flaw: flaw(flawNotes.lostWatch) }) },
   ];
 }
 
