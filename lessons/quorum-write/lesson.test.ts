@@ -10,10 +10,10 @@ import lesson from './lesson.ts';
 
 test.each([
   ['as-written', { second: 0, third: 2 }, /“saved”,? and Bo sees \$20/],
-  ['as-written', { second: 2, third: 2 }, /“failed”,? and Bo sees \$0/],
+  ['as-written', { second: 2, third: 2 }, /The payment isn’t saved/],
   ['as-written', { readsAtMs: 2100 }, /“failed”,? but Bo sees \$20/],
   ['saga', { readsAtMs: 700 }, /“failed”,? but Bo sees \$20/],
-  ['saga', { readsAtMs: 2100 }, /“failed”,? and Bo sees \$0/],
+  ['saga', { readsAtMs: 2100 }, /The payment isn’t saved/],
   ['corrected', { readsAtMs: 700 }, /“unknown”,? and Bo sees \$20/],
 ])('%s with %j ends as %s', (variant, knobs, says) => {
   expect(whatHappened(lesson, runOf(lesson, variant, 7, knobs)).says).toMatch(says);

@@ -6,7 +6,7 @@ import { gradeOf } from './fifty-runs.ts';
 
 const holds: Check = () => ({ verdict: 'holds' });
 const broken: Check = () => ({ verdict: 'broken' });
-const trace = runOf(twoHolders, 'as-written');
+const trace = runOf(twoHolders, 'corrected');
 
 test.each([
   ['well', holds, undefined],
@@ -17,4 +17,9 @@ test.each([
 ] as const)('a run is %s', (outcome, goal, inTime) => {
   const story = { ...twoHolders.story, goal, ...(inTime && { inTime }) };
   expect(gradeOf({ ...twoHolders, story }, trace)).toBe(outcome);
+});
+
+test('a run that harms somebody is harm, even if its goal holds', () => {
+  const story = { ...twoHolders.story, goal: holds };
+  expect(gradeOf({ ...twoHolders, story }, runOf(twoHolders, 'as-written'))).toBe('harm');
 });
