@@ -72,7 +72,7 @@ function storyNames(id: string): Names {
   const caseAnswers = newCase?.choices.map((choice) => choice.id) ?? [];
   return {
     beats: beats.flatMap(idsOfBeat).map(Number),
-    controls: beats.flatMap((beat) => optionsOf(beat).map((option) => `${beat.id}/${option}`)).sort(),
+    controls: beats.flatMap((beat) => controlsOf(id, beat)).sort(),
     answers: asked
       .flatMap(({ items }) => items.filter((item) => !scriptItemIn(item.key, '')))
       .map((item) => choiceOf(item).id),
@@ -81,6 +81,13 @@ function storyNames(id: string): Names {
       caseLines: Object.fromEntries(caseAnswers.map((answer, at) => [answer, newCase.lines[at]!.trim()])),
     }),
   };
+}
+
+/** A link to a beat that another has replaced opens with the other's controls. */
+function controlsOf(lesson: string, beat: BeatText): string[] {
+  const under = (id: string) => optionsOf(beat).map((option) => `${id}/${option}`);
+  const inherited = (beat.was ?? []).flatMap(under).filter((control) => stored[lesson]?.controls?.includes(control));
+  return [...under(beat.id), ...inherited];
 }
 
 /** A press is stored by its label, and a remedy by its variant. A question's link stores neither. */
