@@ -1,6 +1,7 @@
 /** Actors for leases: locks that expire by themselves. */
 
 import type { Actors } from '../../kernel/actor.ts';
+import { type CheckingHolderInput, checkingHolderMachine } from '../../machines/agreement/checking-holder.ts';
 import { leaseMachine, type LeaseInput } from '../../machines/agreement/lease.ts';
 import { leaseGrantorMachine, type LeaseGrantorInput } from '../../machines/agreement/lease-grantor.ts';
 import { lockHolderMachine, type LockHolderInput } from '../../machines/lock/holder.ts';
@@ -10,6 +11,18 @@ export function leaseHolder(input: LockHolderInput, lease: Parameters<typeof lea
   const [caller, lock] = [`${input.name}/caller`, `${input.name}/lock`];
   const wires = { acquire: [lock], release: [lock], close: [] };
   return { [caller]: { machine: lockHolderMachine, input, wires }, ...leaseOf(input.name, caller, lease) };
+}
+
+/** The same, but it checks its lease just before each write. */
+export function checkingHolder(input: CheckingHolderInput, lease: Parameters<typeof leaseOf>[2]): Actors {
+  const caller = `${input.name}/caller`;
+  const lock = `${input.name}/lock`;
+  const wires = { acquire: [lock], release: [lock], look: [lock], close: [] };
+  const own = leaseOf(input.name, caller, lease)[lock]!;
+  return {
+    [caller]: { machine: checkingHolderMachine, input, wires },
+    [lock]: { ...own, wires: { ...own.wires, looked: [caller] } },
+  };
 }
 
 /** A lease at `name/lock` that `asker` asks for. */

@@ -475,6 +475,24 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'after restOfLease': countdownEnds,
     },
   },
+  checkingHolder: {
+    title: 'work',
+    states: {
+      'calling.working': 'works under the lease',
+      'calling.checking': 'checks its clock',
+      'calling.sending': 'starts to save',
+      'calling.writing': 'writes',
+    },
+    triggers: {
+      held: 'the lease is granted',
+      failed: 'the request fails',
+      lost: countdownEnds,
+      released: 'the lease is freed',
+      looked: 'its clock shows time left',
+      'after send': 'the write leaves',
+      written: 'the write is accepted',
+    },
+  },
   leaseGrantor: {
     title: 'lease service',
     triggers: { renew: 'the lease is renewed', revoke: 'the lease is taken away', 'after restOfTerm': leaseEnds },

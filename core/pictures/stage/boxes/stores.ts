@@ -75,7 +75,8 @@ function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<StagePage> {
   const wordsAfter = cast.hindsight?.storedIn(member.address);
   const value = openTrack<StagePage>(feed, { ...empty, text: wordsAfter?.() ?? empty.text });
   const notes = new Map<unknown, string>();
-  for (const { address, steps } of membersOf(feed, cast).filter(({ machine }) => machine === 'lockHolder'))
+  const holders = membersOf(feed, cast).filter(({ machine }) => ['lockHolder', 'checkingHolder'].includes(machine));
+  for (const { address, steps } of holders)
     steps.forEach(({ from, to, atMs }) => {
       if (to === 'calling.working' && from !== to)
         notes.set(address, `as of ${cast.instant(1000 * Math.floor(atMs / 1000)).replace(/^0 ms/, '0 s')}`);

@@ -14,7 +14,7 @@ import {
 } from './calls.ts';
 import type { ProgramCode } from './follow.ts';
 import { addressOf, inputOf, type Line, type Lines, type Program } from './listing.ts';
-import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
+import { checkingHolderCode, electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { relayCode } from './own-code.ts';
 import { cacheCode, idempotencyCode } from './policies.ts';
 import { quorumReadCode, registerCode, rollbackCode, sagaCode } from './quorums.ts';
@@ -33,6 +33,7 @@ import {
 const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   errand: stepListCode,
   lockHolder: lockHolderCode,
+  checkingHolder: checkingHolderCode,
   caller: callerCode,
   scheduledJob: scheduledJobCode,
   election: electionCode,

@@ -2,6 +2,7 @@
 
 import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { flawNotes } from '../../frame/stage/flaw-notes.ts';
+import type { CheckingHolderInput } from '../../../machines/agreement/checking-holder.ts';
 import { clientTermMs } from '../../../machines/agreement/lease-table.ts';
 import { type LeaseInput, renewalIntervalMs } from '../../../machines/agreement/lease.ts';
 import type { LockClientInput } from '../../../machines/lock-service/lock-client.ts';
@@ -44,8 +45,13 @@ function lockName({ actors }: Program, address: string): string {
   const { machine, input } = actors[address] ?? {};
   if (machine?.id === 'lockClient') return identifier(textOf(input, 'service') ?? 'lock');
   if (machine?.id === 'localSemaphore') return 'semaphore';
-  if (machine?.id.startsWith('lease')) return 'lease';
+  if (machine?.id.startsWith('lease')) return isNeverRenewed(input) ? 'lock' : 'lease';
   return (numberOf(input, 'permits') ?? 1) > 1 ? 'semaphore' : identifier(address);
+}
+
+/** Such a lease is used as a plain lock, and given back long before it runs out. */
+function isNeverRenewed(input: unknown): boolean {
+  return fieldOf(input, 'renewMs') === Infinity;
 }
 
 /** @returns the address of the lock that a machine asks. */
@@ -58,8 +64,8 @@ export function acquireText(program: Program, lock: string, prefix = ''): string
   const timeoutMs = numberOf(input, 'acquireWithinMs') ?? numberOf(input, 'acquireTimeoutMs');
   const permits = numberOf(input, 'permits') ?? 1;
   const comment = permits > 1 ? `  # ${permits} permits` : '';
-  const isLease = program.actors[lock]?.machine.id === 'lease';
-  const renewal = isLease ? `renew_every=${seconds(renewalIntervalMs(input as LeaseInput))}` : '';
+  const isRenewed = program.actors[lock]?.machine.id === 'lease' && !isNeverRenewed(input);
+  const renewal = isRenewed ? `renew_every=${seconds(renewalIntervalMs(input as LeaseInput))}` : '';
   const limits = timeoutMs === undefined ? [renewal] : [`timeout=${seconds(timeoutMs)}`, seconds(timeoutMs)];
   const names = [`${lockName(program, lock)}.`, ''];
   return names.flatMap((name) => limits.map((limit) => `${prefix}${name}acquire(${limit})${comment}`));
@@ -192,6 +198,29 @@ function givingUpCode(program: Program, lock: string, resource: string): Lines {
   ];
 }
 
+export function checkingHolderCode(program: Program): Lines {
+  const { resource, writes } = inputOf(program.own, 'checkingHolder') as CheckingHolderInput;
+  const lock = lockOf(program, 'checkingHolder');
+  return [
+    { text: acquireText(program, lock), at: ['checkingHolder:waiting'] },
+    { text: countdownText(inputOf(program.own, 'lease') as LeaseInput) },
+    { text: `for _ in range(${writes}):` },
+    { text: '  report = build()', at: ['checkingHolder:calling.working'] },
+    {
+      text: '  if lease.valid(): save(report)',
+      at: states('checkingHolder', 'calling.checking calling.sending calling.writing'),
+      flaw: () => unfencedWrite(program, [resource]),
+    },
+    { text: releaseText(program, lock), at: ['checkingHolder:leaving'] },
+  ];
+}
+
+function countdownText({ countsFrom, termMs, drift = 0.01 }: LeaseInput): string {
+  const since = countsFrom === 'answer' ? 'answered' : 'asked';
+  const ownTermMs = Math.round(clientTermMs(termMs, drift) / 10) * 10;
+  return `stop_at(${since}_at + ${seconds(ownTermMs)})`;
+}
+
 /** What interrupts a holder's work. */
 function stopLine(
   program: Program,
@@ -202,10 +231,8 @@ function stopLine(
   // With a single piece of work, the time limit is shown on the line that it interrupts.
   const limitMs = writes > 1 ? holdWithinMs : undefined;
   if (lease && stopsOn !== 'nothing' && limitMs === undefined) {
-    const since = lease.countsFrom === 'answer' ? 'answered' : 'asked';
-    const termMs = Math.round(clientTermMs(lease.termMs, lease.drift ?? 0.01) / 10) * 10;
     const flaw = () => (lease.countsFrom === 'answer' ? countsFromAnswer(program, resource) : undefined);
-    return { text: `stop_at(${since}_at + ${seconds(termMs)})`, at, flaw };
+    return { text: countdownText(lease), at, flaw };
   }
   const reasons = [
     stopsOn === 'doubt' && 'IN_DOUBT',
