@@ -3,14 +3,15 @@ import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import { leasesOf } from '../../../analysis/facts/holdings.ts';
 import { transfersOf } from '../../../analysis/facts/messages.ts';
 import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
-import { stepsWith } from '../../../analysis/facts/steps.ts';
+import { effectsIn, stepsOf, stepsWith } from '../../../analysis/facts/steps.ts';
+import { checksTokens, writesOf } from '../../../analysis/facts/writes.ts';
 import type { Stage, StageBox } from '../../frame/stage/stage.ts';
 import type { BuiltDrawing } from '../../stage/drawing-builder.ts';
 import type { Run } from '../../stage/run.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { Trace } from '../../../trace/record.ts';
-import { boardWritesOf, countdownIn } from './build-parts.ts';
+import { boardWriteOf, countdownIn } from './build-parts.ts';
 import type { LeaseMessage, LeaseTerm, LeaseTerms } from './data.ts';
 
 const messageKinds: Readonly<Record<string, LeaseMessage['kind']>> = {
@@ -62,7 +63,13 @@ export function buildLeaseTerms(stage: Stage, run: Run, server: string): BuiltDr
       waitsFromMs: stepsWith(trace, 'acquire', `${successor}/caller`)[0]?.atMs ?? Infinity,
       messages,
       freezes: faultIntervals(trace, 'pause', holder),
-      writes: boardWritesOf(run, store),
+      checksMs: effectsIn(stepsOf(trace, `${holder}/lock`), 'looked')
+        .filter(({ effect }) => effect['holds'] === true)
+        .map(({ atMs }) => atMs),
+      writes: writesOf(trace, store).map((write) => ({
+        ...boardWriteOf(run, write),
+        token: checksTokens(trace, store) ? write.token : undefined,
+      })),
     },
   };
 }

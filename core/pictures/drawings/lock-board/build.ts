@@ -1,5 +1,6 @@
 import { addressesOf } from '../../stage/code/listing.ts';
 import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
+import { buildLeaseRounds } from './build-lease-rounds.ts';
 import { buildLeaseTerms } from './build-lease-terms.ts';
 import { buildLockRows } from './build-lock-rows.ts';
 import { buildOrders } from './build-orders.ts';
@@ -9,6 +10,7 @@ import type { LockBoard } from './data.ts';
 const builder: DrawingBuilder<LockBoard> = {
   revise(stage, run, _options, speed) {
     if (speed === undefined) return undefined;
+    if (addressesOf(run.actors, 'leaseReplica').length > 0) return buildLeaseRounds(stage, run);
     const [grantor] = addressesOf(run.actors, 'leaseGrantor');
     if (grantor !== undefined) return buildLeaseTerms(stage, run, grantor);
     if (addressesOf(run.actors, 'orders').length > 0) return buildOrders(stage, run);

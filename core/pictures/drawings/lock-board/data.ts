@@ -1,8 +1,29 @@
 /** Pictures of locks that take the place of a story's wires and messages. */
 import type { Interval } from '../../../analysis/facts/steps.ts';
+import type { StageRound } from '../../frame/stage/stage.ts';
 import type { Instant, Track } from '../../frame/stage/track.ts';
 
-export type LockBoard = LeaseTerms | LockRows | LeaderOrders;
+export type LockBoard = LeaseRounds | LeaseTerms | LockRows | LeaderOrders;
+
+/** What a lone holder pays for asking a cluster: its rounds of consensus, and the waits for them. */
+export interface LeaseRounds {
+  is: 'rounds';
+  /** Boxes. */
+  server: string;
+  holder: string;
+  store: string;
+  /** Absent if the holder keeps no countdown. */
+  termMs?: number | undefined;
+  replicas: number;
+  rounds: StageRound[];
+  /** By the cluster's clock. */
+  granted: LeaseTerm[];
+  /** By the holder's. */
+  counted: LeaseTerm[];
+  /** When the holder can't work, because it waits for an answer. */
+  waits: Interval[];
+  writes: BoardWrite[];
+}
 
 /** One lease as its server and its first holder count it, side by side on one axis. */
 export interface LeaseTerms {
@@ -22,7 +43,14 @@ export interface LeaseTerms {
   /** Between the holder and the server. */
   messages: LeaseMessage[];
   freezes: Interval[];
-  writes: BoardWrite[];
+  /** When the holder checks its own clock before a write, and finds time left. */
+  checksMs: number[];
+  writes: LeaseWrite[];
+}
+
+export interface LeaseWrite extends BoardWrite {
+  /** Only if the store checks it. */
+  token?: number | undefined;
 }
 
 /** It is known from `fromMs`, and over at `toMs`. */

@@ -1,7 +1,7 @@
 import type { Box } from '../../frame/figure/shape.ts';
 import { columnIn } from '../../frame/stage/divide.ts';
 import { phoneWidth } from '../../frame/stage/phone.ts';
-import type { LeaderOrders, LeaseTerms, LockBoard, LockRows } from './data.ts';
+import type { LeaderOrders, LeaseRounds, LeaseTerms, LockBoard, LockRows } from './data.ts';
 
 const tallestRow = 100;
 /** Where each column begins and ends, as shares of the width. */
@@ -15,7 +15,7 @@ const orderColumns = {
 } as const;
 
 export function lockBoardFrames(board: LockBoard, room: Box): Map<string, Box> {
-  if (board.is === 'terms') return termFrames(board, room);
+  if (board.is === 'terms' || board.is === 'rounds') return termFrames(board, room);
   return board.is === 'rows' ? rowFrames(board, room) : orderFrames(board, room);
 }
 
@@ -58,17 +58,20 @@ function rowFrames({ holder, successor, store, rows }: LockRows, room: Box): Map
   ]);
 }
 
-function termFrames({ server, holder, successor, store }: LeaseTerms, room: Box): Map<string, Box> {
+/** Without a successor, its row stays free, so that the other boxes keep their places. */
+function termFrames(board: LeaseTerms | LeaseRounds, room: Box): Map<string, Box> {
+  const { server, holder, store } = board;
   const isNarrow = room.width < phoneWidth;
   const width = isNarrow ? 84 : room.width * 0.19;
   const gap = isNarrow ? 4 : 8;
   const low = isNarrow ? 42 : 62;
   const height = (room.height - low - 2 * gap) / 2;
   const storeWidth = isNarrow ? 70 : room.width * 0.19;
-  return new Map([
+  const frames = new Map([
     [server, { ...room, width, height }],
     [holder, { ...room, y: room.y + height + gap, width, height }],
-    [successor, { ...room, y: room.y + room.height - low, width, height: low }],
     [store, { ...room, x: room.x + room.width - storeWidth, width: storeWidth }],
   ]);
+  if (board.is === 'terms') frames.set(board.successor, { ...room, y: room.y + room.height - low, width, height: low });
+  return frames;
 }

@@ -35,6 +35,26 @@ test.each([
 });
 
 test.each([
+  ['frozen', ['frozen for 6 s', 'erased']],
+  ['frozen-check', ['check: valid']],
+  ['fenced', ['token 1: refused', 'token 2']],
+])('%s: the picture shows the freeze, and what it does to Ana’s write', (id, labels) => {
+  const stage = storyStage(lease, runOf(lease, id, 7, { lateMs: 400, workMs: 2300 }), { speed: 2 });
+  expect(storyTexts(stage, 14_000)).toEqual(expect.arrayContaining(labels));
+});
+
+test.each([
+  ['plain-lock', 16, 8],
+  ['plain-lease', 2, 1],
+])('%s: the board has %i rounds, and %i times at which Ana holds the lock', (variant, rounds, holdings) => {
+  const board = boardOf(lease, variant);
+  assert(board.is === 'rounds');
+  expect([board.rounds.length, board.granted.length, board.counted.length]).toEqual([rounds, holdings, holdings]);
+  expect(board.waits).toHaveLength(2 * holdings);
+  expect(board.writes).toHaveLength(8);
+});
+
+test.each([
   ['redis', 'clock', 'expired'],
   ['postgres', 'connection', 'released'],
 ])('%s: a frozen holder’s lock depends on a %s, and ends as %s', (variant, watches, why) => {
