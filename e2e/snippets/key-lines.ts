@@ -51,8 +51,8 @@ export const keyLines: Readonly<Record<string, KeyLine>> = {
   'leader-election/leader.ts': ['!signal.aborted', 'true'],
 
   'lease/lease.py': ['asked + seconds', 'time.monotonic() + seconds'],
-  'lease/Lease.java': ['asked + term', 'System.nanoTime() + term'],
-  'lease/lease.ts': ['asked + termMs', 'performance.now() + termMs'],
+  'lease/Lease.java': ['asked + grant', 'System.nanoTime() + grant'],
+  'lease/lease.ts': ['asked + lease', 'performance.now() + lease'],
 
   'lock-recipe/in_line.py': ['with zk.Lock("/locks/report"):', 'if True:'],
   'lock-recipe/InLine.java': ['try (var held = new Locker(lock))', ''],

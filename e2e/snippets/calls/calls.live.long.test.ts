@@ -26,7 +26,7 @@ const trials: [lesson: string, claim: string, trial: Trial][] = [
   ['circuit-breaker', 'opens when calls hang, tests with one call, and closes when that succeeds', breakerOnSilence],
   ['retry-storm', 'fifty questions to an overloaded model make at most 65 calls', retryStorm],
   ['did-it-happen', 'at most one charge, and a true answer, whatever is lost and however slow the bank', didItHappen],
-  ['lease', 'no write after the term, though the yes came late', lease],
+  ['lease', 'no write after the term, though the yes came late, and each write has its token', lease],
   ['circuit-breaker', 'stays closed while one call in five fails, and opens when half do', breakerOnFailures],
   ['latency-aware-cache', 'while Redis hangs, nobody queues for the database', latencyAwareCache],
   ['idempotency', 'one charge for three requests at once, though the server dies', idempotency],

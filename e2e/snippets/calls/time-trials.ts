@@ -34,9 +34,9 @@ export const lease: Trial = async ({ expect, service, start }) => {
   // The yes takes three quarters of the term to reach her. Her renewal is lost.
   const expired = new Promise((resolve) => {
     service.behave((request, count) => {
-      if (request.path === '/report') return request.answer(200);
+      if (request.path.startsWith('/report')) return request.answer(200);
       if (count > 1) return request.drop();
-      setTimeout(() => request.answer(200, String(termMs)), termMs * 0.75);
+      setTimeout(() => request.answer(200, `${termMs} 1`), termMs * 0.75);
       setTimeout(resolve, termMs);
     });
   });
@@ -47,8 +47,14 @@ export const lease: Trial = async ({ expect, service, start }) => {
   await rulesOut('Ana writes after her lease has ended', () => expect(late).not.toSatisfy(succeeded));
   expect(late).toEqual({ error: expect.stringContaining('LeaseOver') });
 
-  service.behave((request) => request.answer(200, '120000'));
+  service.behave((request) => request.answer(200, '120000 3'));
   expect(await ana.call('renew')).toSatisfy(succeeded);
   expect(await ana.call('write', 'in time')).toSatisfy(succeeded);
-  expect(service.requests.filter(({ path }) => path === '/report').map(({ body }) => body)).toEqual(['in time']);
+
+  // Her clock shows time left, but the report has seen a later holder's token.
+  const highest = 4;
+  service.behave((request) => request.answer(Number(request.path.split('/').at(-1)) < highest ? 409 : 200));
+  expect(await ana.call('write', 'overtaken')).not.toSatisfy(succeeded);
+  const writes = service.requests.filter(({ path }) => path.startsWith('/report'));
+  expect(writes.map(({ path, body }) => `${path} ${body}`)).toEqual(['/report/3 in time', '/report/3 overtaken']);
 };

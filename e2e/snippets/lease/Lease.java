@@ -9,6 +9,9 @@ import java.time.Duration;
 class Lease {
   static final HttpClient http = HttpClient.newHttpClient();
   static volatile long validUntil = System.nanoTime();
+  static volatile long token;
+
+  record Grant(long nanos, long token) {}
 
   static class LeaseOver extends Exception {}
 
@@ -20,25 +23,27 @@ class Lease {
     return answer.body();
   }
 
-  static Duration requestLease() throws Exception {
-    return Duration.ofMillis(Long.parseLong(send("POST", "/lease", "")));
+  static Grant requestLease() throws Exception {
+    var fields = send("POST", "/lease", "").split(" ");
+    return new Grant(Duration.ofMillis(Long.parseLong(fields[0])).toNanos(), Long.parseLong(fields[1]));
   }
 
-  static void writeReport(String text) throws Exception {
-    send("PUT", "/report", text);
+  static void writeReport(String text, long token) throws Exception {
+    send("PUT", "/report/" + token, text);
   }
 
   // region
   static void renew() throws Exception {
     long asked = System.nanoTime(); // before the request
-    long term = requestLease().toNanos();
-    validUntil = asked + term - term / 100; // Clocks drift.
+    var grant = requestLease();
+    token = grant.token();
+    validUntil = asked + grant.nanos() / 100 * 99; // for drift
   }
 
   static void write(String text) throws Exception {
     if (System.nanoTime() - validUntil >= 0)
       throw new LeaseOver();
-    writeReport(text);
+    writeReport(text, token); // An old token is refused.
   }
   // endregion
 }

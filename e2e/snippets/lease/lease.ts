@@ -7,21 +7,28 @@ const server = ky.create({
 
 class LeaseOver extends Error {}
 
-const requestLease = () => server.post('lease').json<number>();
-const writeReport = (text: string) =>
-  server.put('report', { body: text });
+async function requestLease() {
+  const answer = await server.post('lease').text();
+  const [termMs = 0, token = 0] = answer.split(' ').map(Number);
+  return { termMs, token };
+}
+
+const writeReport = (text: string, token: number) =>
+  server.put(`report/${token}`, { body: text });
+
+let validUntil = 0;
+let token = 0;
 
 // region
-let validUntil = 0;
-
 export async function renew() {
   const asked = performance.now(); // before the request
-  const termMs = await requestLease();
-  validUntil = asked + termMs * 0.99; // Clocks drift.
+  const lease = await requestLease();
+  validUntil = asked + lease.termMs * 0.99; // Clocks drift.
+  token = lease.token;
 }
 
 export async function write(text: string) {
   if (performance.now() >= validUntil) throw new LeaseOver();
-  await writeReport(text);
+  await writeReport(text, token); // An old token is refused.
 }
 // endregion
