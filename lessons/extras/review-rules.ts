@@ -113,8 +113,8 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
     why: 'A receiver obeys the old leader until it has seen a higher token.',
   },
   lease: {
-    check: 'A lease is counted from when it was requested.',
-    why: 'The server’s countdown starts before the grant arrives. A holder that freezes still needs a fencing token.',
+    check: 'A lease is counted from when it was requested, and each write under it carries its fencing token.',
+    why: 'The server’s countdown starts before the grant arrives, and a frozen holder can’t stop itself.',
   },
   clocks: {
     check: 'Conflicting writes are settled by version, not by timestamps from different machines.',

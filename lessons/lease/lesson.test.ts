@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 import { runOf } from '../kit/fixtures/means.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { variantOf } from '../kit/model.ts';
-import { draw, verdicts } from '../kit/run.ts';
+import { choicesOf, draw, play, verdicts } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
 import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
 import { hasHappened } from '../../core/pictures/frame/stage/track.ts';
@@ -82,4 +83,24 @@ test('each request is a round, which the second of three votes decides', () => {
   expect(rounds.map(({ request }) => request).join(' ')).toBe('acquire renew renew renew release');
   for (const { votes, decided } of rounds)
     expect(votes.filter(({ counted }) => hasHappened(counted, decided!))).toHaveLength(2);
+});
+
+test.each([
+  ['as-written', { lateMs: 300 }, /^Lucky: /],
+  ['as-written', { lateMs: 0 }, /^No harm done/],
+  ['complete', { lateMs: 3000, termMs: 5000 }, /^Ana stops without writing/],
+])('%s with %o is summed up as %s', (id, knobs, heading) => {
+  expect(whatHappened(lesson, runOf(lesson, id, 7, knobs)).says).toMatch(heading);
+});
+
+test.each([
+  ['while she builds', 7000, 'holds'],
+  ['between her check and her write', 7120, 'broken'],
+])('with a check before each write, and a freeze %s (at %i ms), the goal is: %s', (_when, fromMs, verdict) => {
+  const knobs = { lateMs: 0, lost: 0, frozenMs: 0, workMs: 2300 };
+  const trace = play(lesson, {
+    ...choicesOf(lesson, variantOf(lesson, 'frozen-check'), knobs),
+    decisions: [{ type: 'fault', fault: { type: 'pause', process: 'ana', fromMs, toMs: fromMs + 5000 } }],
+  });
+  expect(lesson.story.goal(trace).verdict).toBe(verdict);
 });

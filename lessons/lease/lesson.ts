@@ -1,22 +1,21 @@
 import { beliefsApart } from '../../core/analysis/check/mutual-exclusion.ts';
 import { reached } from '../../core/analysis/check/verdict.ts';
 import { writesInOrder } from '../../core/analysis/check/writes-in-order.ts';
+import { writesOf } from '../../core/analysis/facts/writes.ts';
 import { bothHold } from '../../core/pictures/lanes/bands.ts';
 import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
 import { lease, leased } from '../../core/pictures/lanes/lease.ts';
 import { stored } from '../../core/pictures/lanes/stored.ts';
-import type { LeaseInput } from '../../core/machines/agreement/lease.ts';
-import { leaseGrantorDisk } from '../../core/machines/agreement/lease-grantor.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
-import { grantor, leaseHolder } from '../../core/simulator/cast/leases.ts';
-import { logNodes, tablesOf } from '../../core/simulator/cast/replicated-log.ts';
-import { resource } from '../../core/simulator/cast/zookeeper.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { emits, hears, last, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
+import { luck } from '../kit/outcome/work.ts';
+import { careful, naive, replicated, workers } from './cast.ts';
+import { everyHolderWrites, whyLucky } from './checks.ts';
 import { rounds } from './lanes.ts';
-import { decisionsOf, handedOver, overstayMs, usableMs, waitedMs, writeWithoutLease } from './readings.ts';
+import { decisionsOf, handedOver, idleMs, overstayMs, usableMs, waitedMs, writeWithoutLease } from './readings.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),
@@ -25,54 +24,9 @@ const knobs = {
   workMs: ms('Ana’s work before each write', 3000, { min: 100, max: 10_000, step: 100 }),
   frozenMs: ms('Ana is frozen for', 0, { min: 0, max: 60_000, step: 500 }),
 };
-type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 /** When Ana asks for the lease. */
 const asksMs = 200;
-
-/** Counts from the reply, has no safety margin, and renews once per term. */
-const naive = { countsFrom: 'answer', drift: 0, jitter: 0, renewMs: 7000 } as const;
-const careful = { ...naive, countsFrom: 'request', drift: 0.01 } as const;
-
-/**
- * Ana writes a report now and then while she holds the lease, and Bo once.
- *
- * @param checks the report refuses older holders.
- * @param hasDisk the grantor still knows of the lease, and of its number, when it is started again.
- */
-const workers =
-  (counting: Partial<LeaseInput>, { checks = false, hasDisk = false } = {}) =>
-  ({ termMs, workMs }: Knobs) => {
-    const own = { termMs, answerMs: 5000, waits: true, ...counting };
-    const work = { resource: 'resource', stopsOn: 'loss' } as const;
-    return {
-      ...grantor({ termMs }, hasDisk ? leaseGrantorDisk : []),
-      ...leaseHolder({ name: 'ana', workMs, writes: 20, ...work }, own),
-      ...leaseHolder({ name: 'bo', workMs: 500, keeps: true, ...work }, own),
-      ...resource({ checks }),
-    };
-  };
-
-/** By then the replicas have a leader. */
-const electedMs = 3000;
-
-/** Three replicas, 100 ms apart, decide who has the lease. Ana has it to herself, and writes eight times. */
-function replicated(job: { writes: number } | { rounds: number }) {
-  return {
-    knobs: { latencyMs: 100, workMs: 100 },
-    cast: ({ termMs, workMs }: Knobs) => ({
-      ...logNodes(3, { electionMs: 1000, heartbeatMs: 400 }, termMs),
-      ...leaseHolder(
-        { name: 'ana', workMs, resource: 'resource', stopsOn: 'loss', ...job },
-        { termMs, answerMs: 2000, grantors: tablesOf(3) },
-      ),
-      ...resource({ checks: false }),
-    }),
-    starts: { ana: electedMs },
-    faults: () => [],
-    axisMs: [electedMs, 13_000] as const,
-  };
-}
 
 export default lesson({
   id: 'lease',
@@ -91,7 +45,7 @@ export default lesson({
     ...Array.from({ length: lost }, (): Fault => {
       return { type: 'cut', between: ['grantor', 'ana'], fromMs: 1000, toMs: 60_000 };
     }),
-    ...(frozenMs > 0 ? [{ type: 'pause' as const, process: 'ana', fromMs: 7500, toMs: 7500 + frozenMs }] : []),
+    ...freeze(7500, frozenMs),
   ],
   endMs: 30_000,
   scene: {
@@ -114,21 +68,29 @@ export default lesson({
     'next-write': { find: ({ records }) => records.filter(hears('resource', 'write'))[1] },
     'lease-ends': emits('grantor', 'ended'),
     'late-write': writtenLate('ana', 'bo'),
+    'bo-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'bo')?.step },
     'ana-renews': hears('ana/lock', 'renewed'),
     'last-write': last(hears('resource', 'write')),
     'ana-stops': emits('ana/lock', 'lost'),
     'handed-over': { find: handedOver },
     'write-without-lease': { find: writeWithoutLease },
+    'write-refused': { find: (trace) => writesOf(trace).find(({ isAccepted }) => !isAccepted)?.step },
     'round-ends': { find: (trace) => decisionsOf(trace)[0] },
   },
   timedFaults: {
     delay: { label: 'The grant is on its way', apply: ({ forMs }) => ({ knobs: { lateMs: forMs } }) },
+    freeze: {
+      label: 'Ana is frozen',
+      apply: ({ fromMs, forMs }) => ({ decisions: freeze(fromMs, forMs).map((fault) => ({ type: 'fault', fault })) }),
+    },
   },
   conditions: {
     overstays: (trace) => overstayMs(trace) > 0,
-    'long-delay': ({ header }) => header.knobs['lateMs']! > 3500,
+    'few-rounds': (trace) => decisionsOf(trace).length <= 3,
+    'long-idle': (trace) => idleMs(trace) > 1000,
+    'work-done': (trace) => everyHolderWrites(trace).verdict === 'holds',
   },
-  numbers: { overstayMs, usableMs, waitedMs, rounds: (trace) => decisionsOf(trace).length },
+  numbers: { idleMs, overstayMs, usableMs, waitedMs, rounds: (trace) => decisionsOf(trace).length },
   axisMs: 14_000,
   lanes: [
     lease('grantor', 'The lease'),
@@ -165,7 +127,7 @@ export default lesson({
     },
     fenced: {
       title: 'Frozen, with a fencing token',
-      summary: 'The report refuses a holder whose number is too low. The server keeps its count on disk.',
+      summary: 'The report must check tokens, and the server must keep its count on disk.',
       knobs: { frozenMs: 6000 },
       cast: workers(careful, { checks: true, hasDisk: true }),
     },
@@ -179,17 +141,46 @@ export default lesson({
       summary: 'Between renewals, Ana only checks her own clock.',
       ...replicated({ writes: 8 }),
     },
+    'plain-lock': {
+      title: 'A plain lock for each write',
+      summary: 'Ana keeps no countdown, and waits for two rounds of consensus on each write.',
+      ...replicated({ rounds: 8, stopsOn: 'nothing' }, { ...naive, renewMs: Infinity }),
+    },
+    'plain-lease': {
+      title: 'One lease, counted from the answer',
+      summary: 'Ana renews at 70% of the term, and checks only her own clock in between.',
+      titleKnobs: ['termMs'],
+      ...replicated({ writes: 8 }, naive),
+    },
+    'frozen-margin': {
+      title: 'Frozen, with a wider margin',
+      summary: 'The last fifth of every lease goes unused.',
+      knobs: { frozenMs: 6000 },
+      cast: workers({ ...careful, drift: 1 / 9 }, { hasDisk: true }),
+    },
+    'frozen-check': {
+      title: 'Frozen, with a check before each write',
+      summary: 'One more look at the clock for each write.',
+      knobs: { frozenMs: 6000 },
+      cast: workers(careful, { hasDisk: true, sendMs: 100 }),
+    },
+    complete: {
+      title: 'Count from asking, and send a token',
+      summary: 'Ana renews at 70% of any term, and the report refuses older tokens.',
+      cast: (values) => workers({ ...careful, renewMs: 0.7 * values.termMs }, { checks: true, hasDisk: true })(values),
+    },
   },
   danger: { lateMs: [0, 4000], lost: [0, 4], workMs: [1000, 4000] },
   calm: { lateMs: 0, lost: 0, frozenMs: 0 },
-  outcome: [twoHolders, lateWrite],
+  outcome: [twoHolders, lateWrite, luck(whyLucky)],
   goal: 'no-late-write',
-  outcomes: { well: 'no work lost', late: 'slow', harm: 'Bo’s work is lost' },
+  work: everyHolderWrites,
+  outcomes: { well: 'no work lost', late: 'a holder never writes', harm: 'Bo’s work is lost' },
   claims: {
     'two-believe': {
       statement: 'Both believe at the same time that they hold the lease.',
       check: reached(beliefsApart('lock')),
-      of: ['as-written', 'margin', 'frozen', 'fenced'],
+      of: ['as-written', 'margin', 'frozen', 'fenced', 'frozen-margin', 'frozen-check'],
     },
     'late-write-taken': {
       statement: 'The report takes a write from the earlier holder after one from the later.',
@@ -199,12 +190,12 @@ export default lesson({
     'never-both': {
       statement: 'At no time do both believe that they hold the lease.',
       check: beliefsApart('lock'),
-      of: ['often', 'corrected'],
+      of: ['often', 'corrected', 'plain-lock', 'complete'],
     },
     'no-late-write': {
       statement: 'The report takes no write from an earlier holder after one from a later.',
       check: writesInOrder,
-      of: ['margin', 'often', 'corrected', 'fenced', 'every-write', 'replicated'],
+      of: ['margin', 'often', 'corrected', 'fenced', 'every-write', 'replicated', 'plain-lease', 'complete'],
     },
   },
   sources: [
@@ -219,4 +210,8 @@ export default lesson({
 function lateAnswer(lateMs: number): Fault[] {
   const fromMs = asksMs + 1;
   return lateMs > 0 ? [{ type: 'partition', between: ['grantor', 'ana'], fromMs, toMs: fromMs + lateMs }] : [];
+}
+
+function freeze(fromMs: number, forMs: number): Fault[] {
+  return forMs > 0 ? [{ type: 'pause', process: 'ana', fromMs, toMs: fromMs + forMs }] : [];
 }

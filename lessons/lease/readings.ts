@@ -1,4 +1,5 @@
 /** What the story quotes from a run. */
+import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { leasesOf } from '../../core/analysis/facts/holdings.ts';
 import { beliefsOf } from '../../core/analysis/facts/overlaps.ts';
 import { type Step, stepsOf, stepsWith } from '../../core/analysis/facts/steps.ts';
@@ -19,6 +20,12 @@ export function overstayMs(trace: Trace): number {
 export function usableMs(trace: Trace): number {
   const [belief] = beliefsOf(trace, 'ana/lock');
   return belief ? toTenths(belief.toMs - belief.fromMs) : 0;
+}
+
+/** How long Ana's lease outlasts the start of her freeze. */
+export function idleMs(trace: Trace): number {
+  const [freeze] = faultIntervals(trace, 'pause', 'ana');
+  return freeze ? toTenths(Math.max(0, Math.min(freeze.toMs, expiryMs(trace)) - freeze.fromMs)) : 0;
 }
 
 export function writeWithoutLease(trace: Trace): Step | undefined {
