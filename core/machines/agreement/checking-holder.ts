@@ -2,16 +2,16 @@
  * A lease holder that checks its own clock before every write.
  *
  * Statechart:
- *   ● idle       ──start──────────────────────────────▶ waiting
- *     waiting    ──held───────────────────────────────▶ calling
- *                ──failed─────────────────────────────▶ done
- *     calling    ──lost───────────────────────────────▶ leaving
- *     ● working  ──after work─────────────────────────▶ checking
- *       checking ──looked [holds]─────────────────────▶ sending
- *       sending  ──after send─────────────────────────▶ writing
- *       writing  ──written [isLastWrite]──────────────▶ leaving
- *                ──written [else]─────────────────────▶ working
- *     leaving    ──released───────────────────────────▶ done
+ *   ● idle        ──start──────────────────▶ waiting
+ *     waiting     ──held───────────────────▶ calling
+ *                 ──failed─────────────────▶ done
+ *     calling     ──lost───────────────────▶ leaving
+ *     ● working   ──after work─────────────▶ checking
+ *       checking  ──looked [holds]─────────▶ sending
+ *       sending   ──after send─────────────▶ writing
+ *       writing   ──written [isLastWrite]──▶ leaving
+ *                 ──written [else]─────────▶ working
+ *     leaving     ──released───────────────▶ done
  *   ◉ done
  *
  * The check catches a pause during the work. It can't catch one that begins after it, before the write has left.

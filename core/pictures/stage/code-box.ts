@@ -143,6 +143,7 @@ const replaced: Readonly<Record<string, string>> = {
   saga: 'quorumAsWritten',
   register: 'quorumAsWritten',
   editor: 'clock',
+  checkingHolder: 'lockHolder',
   callTimeout: 'idempotencyAsWritten',
 };
 
