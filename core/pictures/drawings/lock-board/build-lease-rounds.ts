@@ -1,7 +1,7 @@
 /** Reads from a run what a lone holder asks of a cluster, and how long it waits for that. */
 import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
 import { type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
-import type { Stage, StageBox, StageRound } from '../../frame/stage/stage.ts';
+import type { CardBox, Stage, StageBox, StageRound } from '../../frame/stage/stage.ts';
 import { inputOf } from '../../stage/code/listing.ts';
 import type { BuiltDrawing } from '../../stage/drawing-builder.ts';
 import type { Run } from '../../stage/run.ts';
@@ -24,14 +24,14 @@ export function buildLeaseRounds(stage: Stage, run: Run): BuiltDrawing<LeaseRoun
     return { who, fromMs, toMs, countedFromMs: fromMs, dueMs };
   });
 
-  /** The board draws the votes itself, and a plain lock has no dial. */
-  function withoutUnusedParts(box: StageBox): StageBox {
-    const isBare = box === cluster || (box.id === holder && termMs === undefined);
-    return isBare && 'parts' in box ? { ...box, parts: [] } : box;
+  /** The board draws the votes itself. */
+  function asDrawn(box: StageBox): StageBox {
+    if (box.kind === 'panel' && box === cluster) return { ...box, parts: [] };
+    return box.kind === 'card' && termMs === undefined ? withPlainLock(box) : box;
   }
 
   return {
-    stage: { ...stage, boxes: stage.boxes.map(withoutUnusedParts), flights: [] },
+    stage: { ...stage, boxes: stage.boxes.map(asDrawn), flights: [] },
     data: {
       is: 'rounds',
       server: cluster.id,
@@ -46,6 +46,16 @@ export function buildLeaseRounds(stage: Stage, run: Run): BuiltDrawing<LeaseRoun
       writes: boardWritesOf(run, store),
     },
   };
+}
+
+/** A holder that keeps no countdown has no dial, and what it takes is called a lock. */
+function withPlainLock(card: CardBox): CardBox {
+  const status = card.status.map(([atMs, seq, own]): CardBox['status'][number] => [
+    atMs,
+    seq,
+    { ...own, text: own.text.replace('lease', 'lock') },
+  ]);
+  return { ...card, parts: [], status };
 }
 
 /** A decision takes effect at the time at which the leader received its request. */

@@ -76,7 +76,7 @@ function drawHolding(
     return;
   }
   const length = lengthOf(scene, term);
-  const whose = side === 'server' ? `${nameOf(scene, term.who)}’s lease` : 'own countdown';
+  const whose = side === 'server' ? `${nameOf(scene, term.who)}’s lease` : 'countdown';
   writeIn(scene, [`${whose}: ${length}`, length], drawTerm(scene, chart, term, row));
 }
 

@@ -46,7 +46,7 @@ test.each([
 test.each([
   ['plain-lock', 16, 8],
   ['plain-lease', 2, 1],
-])('%s: the board has %i rounds, and %i times at which Ana holds the lock', (variant, rounds, holdings) => {
+])('%s: the board has %i rounds, of which %i grant the lock', (variant, rounds, holdings) => {
   const board = boardOf(lease, variant);
   assert(board.is === 'rounds');
   expect([board.rounds.length, board.granted.length, board.counted.length]).toEqual([rounds, holdings, holdings]);
