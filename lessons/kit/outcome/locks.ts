@@ -34,8 +34,11 @@ export const lateWrite: OutcomeReader = (trace) => {
   if (refused)
     return [note('well', `refused, ${at(refused.atMs)}`, `${who(refused.who)}’s late write is refused.`, refused.atMs)];
   // “No harm done” would hide that the lock has failed.
-  if (overlap(trace, 'Two holders', 'lock').is === 'open' && isComplete(trace))
-    return [note('open', 'no', 'Lucky: two holders at once, but no late write this time.')];
+  if (overlap(trace, 'Two holders', 'lock').is === 'open' && isComplete(trace)) {
+    // With tokens, a late write would have been refused, so no luck was needed.
+    const lead = writes.some(({ token }) => token !== undefined) ? 'Two' : 'Lucky: two';
+    return [note('open', 'no', `${lead} holders at once, but no late write this time.`)];
+  }
   if (!last) return [no(trace, note, 'Nobody writes.')];
   const isAlone = writes.every((write) => write.who === last.who);
   return [no(trace, note, isAlone ? `Only ${who(last.who)} writes.` : `${who(last.who)} writes last.`)];

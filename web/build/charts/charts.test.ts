@@ -165,7 +165,7 @@ test('a watch is no way on from the end of its session until it is set again', (
 test.each([
   ['lock-recipe', 'as-written', 'if prev := before(me):', 'znode ahead deleted'],
   ['two-holders', 'as-written', 'await report.write(text);', ''],
-  ['lost-watch', 'as-written', "'/price', refresh", '~watch fires'],
+  ['lost-watch', 'as-written', 'await refresh();', '~watch fires'],
   ['lost-watch', 'only-watches', "zk.exists('/price', refresh)", 'request ends'],
   ['orphan-lock', 'as-written', 'catch {}', 'delete works or fails'],
   ['registration', 'as-written', 'catch {}', 'gets NodeExists'],
