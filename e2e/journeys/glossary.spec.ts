@@ -1,4 +1,5 @@
 import { expect, test } from 'playwright/test';
+import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { glossary } from '../../lessons/kit/story/glossary.ts';
 import { violations } from './violations.ts';
 
@@ -26,12 +27,12 @@ test('a link to the fallacies opens their page, with what is crossed out', { tag
   await page.goto('fallacies-2.html#share');
   await expect(page.getByRole('heading', { name: 'The eight fallacies' })).toBeInViewport();
   await expect(page.getByRole('banner')).toBeInViewport();
-  await expect(page.getByRole('switch')).toHaveCount(8);
-  const crossed = page.locator('li:has([aria-checked=true]) h2');
+  const crossed = page.locator('h2 .crossed');
   await expect(crossed).toHaveText(['Latency is zero.', 'The network is secure.']);
-  await page.getByRole('switch', { name: 'Move the service far away' }).uncheck();
-  await page.getByRole('switch', { name: 'Cut the wire' }).check();
+  await page.getByRole('slider', { name: 'Move Redis away' }).press('Home');
+  await page.getByRole('switch', { name: 'Lose two messages' }).check();
 
+  await page.locator('#bandwidth').getByText('The rule').click();
   await page.getByRole('listitem').getByRole('link', { name: 'bulkhead' }).click();
   await expect(page).toHaveURL(/explore\.html#\/glossary\/bulkhead$/);
   await expect(page.getByText('A limit on the calls in progress')).toBeInViewport();
@@ -46,35 +47,46 @@ test('a fallacy on the home page leads to that fallacy', async ({ page }) => {
   await expect(page.getByRole('heading', { name: /Topology doesn.t change/ })).toBeInViewport();
 });
 
-test('each fallacy’s switch breaks its system', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('fallacies.html');
-  const symptoms = {
-    'Cut the wire': /12 of 12 threads busy/,
-    'Move the service far away': /1[12] of 12 threads busy/,
-    'Send ten times the bytes': /\d\d in the queue/,
-    'Let a stranger in': /^(?!.*\/ana)/,
-    'Replace the server': /last call: failed/,
-    'Let ops cap the timeout': /has expired/,
-    'Count the time for decoding': /([5-9]|\d\d) in the queue/,
-    'Give Bo another library': /^(?!.*\/bo).*\/ana/,
-  };
-  for (const [name, symptom] of Object.entries(symptoms)) {
-    const item = page.getByRole('listitem').filter({ hasText: name });
-    await item.scrollIntoViewIfNeeded();
-    await expect(item.getByRole('img'), name).not.toHaveAccessibleName(symptom);
-    await item.getByRole('switch').click();
-    await expect(item.getByRole('img'), name).toHaveAccessibleName(symptom);
-  }
-});
+for (const { id, believed, fault, levels, fixes, cure, rule } of fallacies)
+  test(`by keyboard, on a phone, the reader breaks and cures “${believed}”`, async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(`fallacies.html#${id}`);
+    const item = page.locator(`#${id}`);
+    const verdict = item.getByRole('status');
+    await expect(verdict).toContainText('✓');
+    await expect(item.getByRole('radio')).toHaveCount(0);
 
-test('only a fallacy on screen runs, and it can be paused', async ({ page }) => {
+    if (levels.length > 2) await item.getByRole('slider', { name: fault }).press('End');
+    else await item.getByRole('switch', { name: fault }).press('Space');
+    await expect(verdict).toContainText('✗');
+    await expect(item.getByRole('group', { name: 'Code' })).toContainText('at fault');
+    await expect(item.getByText(rule)).toBeHidden();
+
+    for (const fix of fixes) {
+      await item.getByRole('radio', { name: new RegExp(`^${fix.label}( works| does harm)?$`) }).press('Space');
+      await expect(item.getByRole('insertion')).toHaveText(fix.text);
+      await expect(verdict).toContainText(fix.id === cure ? '✓' : '✗');
+    }
+    await expect(item.getByText(rule)).toBeVisible();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+    if (id === 'latency') expect(await violations(page)).toEqual([]);
+  });
+
+test('only a fallacy on screen runs, and it can be paused and stepped to its verdict', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('fallacies.html');
-  const items = page.getByRole('listitem').filter({ has: page.getByRole('switch') });
-  await items.first().getByRole('switch').click();
-  await expect(items.first().getByRole('img')).toHaveAccessibleName(/([89]|1\d) of 12 threads busy/);
-  await items.first().getByRole('button', { name: 'Pause' }).click();
-  await expect(items.first().getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expect(items.last().getByRole('img')).toHaveCount(0);
+  const item = page.locator('#reliable');
+  await expect(item.getByRole('status')).toContainText('each paid once');
+  await item.getByRole('switch').click();
+  await item.getByRole('button', { name: 'Pause' }).click();
+  await expect(item.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(item.getByRole('status')).toBeEmpty();
+  for (let step = 0; step < 16; step++) await item.getByRole('button', { name: 'Step', exact: true }).click();
+  await expect(item.getByRole('status')).toContainText('Bo never paid');
+  await expect(page.locator('#homogeneous').getByRole('img')).toHaveCount(0);
+
+  await page.getByRole('slider', { name: 'Move Redis away' }).press('End');
+  await expect(page.locator('#latency').getByRole('status')).toContainText('waited 640');
+  await expect(item.getByRole('status')).toContainText('Bo never paid');
 });

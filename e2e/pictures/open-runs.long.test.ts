@@ -1,19 +1,17 @@
 import { expect, test } from 'vitest';
 import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
 import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../core/pictures/frame/stage/plan.ts';
 import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { storyBeats } from '../../core/node/views/package-data.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
-import { fallacyPicture } from '../../lessons/extras/fallacy-pictures.ts';
-import { endMs, startMs } from '../../lessons/extras/fallacy-runs.ts';
+import { fallacyClip } from '../../lessons/extras/fallacies/clip.ts';
+import { figureSizes } from '../../lessons/extras/fallacies/sheet.ts';
 import { openDay } from '../../lessons/extras/gateway/day.ts';
 import { incidents, settingsAfter } from '../../lessons/extras/gateway/rules.ts';
 import { planShop, shopStage } from '../../lessons/extras/gateway/shop-stage.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import { playGoals } from '../../lessons/kit/source/open/show-me.ts';
 import { primers } from '../../lessons/primers.ts';
-import { playFallacy } from '../../web/pages/fallacies/play-fallacy.ts';
 import { expectPinnedHashes, type PictureSeries } from './pin.ts';
 import { shapesPicture, sizes, spread, stagePicture } from './stage-pictures.ts';
 import { stateNamesIn } from './state-names.ts';
@@ -34,18 +32,15 @@ test.each(primers.map((primer) => [primer.id, primer] as const))('primer %s look
 });
 
 test('the fallacies look as pinned', async () => {
-  const series = fallacies.map(({ id }): PictureSeries => {
-    const source = playFallacy(id, true);
-    const pictures = spread(startMs, endMs).flatMap((atMs) => {
-      source.seek(atMs);
-      const { stage, position } = source.frame(false);
-      return sizes.map((size) => {
-        const plan = planStage(stage, size, { code: false });
-        return shapesPicture(fallacyPicture(id, { stage, plan, position, isFalse: true }), plan, id);
-      });
-    });
-    return [id, pictures];
-  });
+  const series = fallacies.flatMap(({ id, levels, fixes }) =>
+    [undefined, ...fixes].map((fix): PictureSeries => {
+      const { draw, startMs, endMs } = fallacyClip(id, { level: levels.at(-1)!, fix: fix?.id });
+      const pictures = spread(startMs, endMs).flatMap((atMs) =>
+        Object.values(figureSizes).map((size) => shapesPicture(draw(atMs, size), size, id)),
+      );
+      return [`${id}, ${fix?.id ?? 'as written'}`, pictures];
+    }),
+  );
   await expectPinnedHashes('fallacies', series);
 });
 

@@ -1,7 +1,109 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { range } from '../../core/collections/range.ts';
+import { textWidth } from '../../core/pictures/frame/figure/shape.ts';
 import { lessons } from '../index.ts';
-import { fallacies } from './fallacies.ts';
+import { type Fallacy, fallacies, linkedLessons } from './fallacies.ts';
+import { fallacyClip } from './fallacies/clip.ts';
+import { reliable } from './fallacies/reliable.ts';
+import { runFallacy } from './fallacies/run.ts';
+import { figureSizes } from './fallacies/sheet.ts';
 
-test('each fallacy links to a lesson that exists', () => {
-  expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(fallacies.map(({ lesson }) => lesson)));
+/** The headings at the last level: as written, with the fix that fails, and with the cure. They count the work that was done. */
+const headings: Record<Fallacy['id'], [string, string, string]> = {
+  reliable: [
+    '2 orders shipped unconfirmed, and Bo never paid.',
+    'Cleo is charged twice.',
+    '4 orders shipped, each paid once.',
+  ],
+  latency: ['3 customers waited 640 ms.', '3 customers waited 600 ms.', 'Every page loads within 80 ms.'],
+  bandwidth: [
+    '4 orders waited for more than 1 s.',
+    '4 orders waited for more than 1 s.',
+    'Every order gets out within 1 ms.',
+  ],
+  secure: ['4 books sold for $1.', '4 books sold for $1.', '6 books sold for $20.'],
+  topology: ['3 orders failed.', '3 orders failed.', 'All 6 orders are served.'],
+  administrator: ['7 orders packed twice.', '7 orders packed twice.', '10 orders packed, each once.'],
+  cost: ['The bill is $175 a month.', 'An order waited 1.5 s.', 'Orders are picked up at once, for $4 a month.'],
+  homogeneous: [
+    '2 parcels went to the wrong house.',
+    '2 parcels went to the wrong house.',
+    '5 parcels reached the right house.',
+  ],
+};
+
+describe.each(fallacies)('$believed', ({ id, levels, fixes, cure, code }) => {
+  const verdictOf = (level: number, fix?: string) => fallacyClip(id, { level, fix }).verdict;
+  const worst = levels.at(-1)!;
+  const [harm, stillHarm, cured] = headings[id];
+
+  test('works while it is true', () => {
+    expect(verdictOf(levels[0]!).isGood).toBe(true);
+  });
+
+  test('does harm once the reader makes it false', () => {
+    expect(verdictOf(worst)).toMatchObject({ isGood: false, heading: harm });
+  });
+
+  test('still does harm with the tempting fix', () => {
+    const tempting = fixes.find((fix) => fix.id !== cure)!;
+    expect(verdictOf(worst, tempting.id)).toMatchObject({ isGood: false, heading: stillHarm });
+  });
+
+  test('gets all of its work done with the cure, at every level', () => {
+    expect(verdictOf(worst, cure).heading).toBe(cured);
+    expect(levels.filter((level) => !verdictOf(level, cure).isGood)).toEqual([]);
+  });
+
+  test('has fixes that each change one line', () => {
+    for (const { line, text } of fixes)
+      expect(code.with(line, text).filter((own, at) => own !== code[at])).toEqual([text]);
+  });
+
+  test('keeps every label whole and inside its picture, in every run', () => {
+    const choices = levels.flatMap((level) => [undefined, ...fixes].map((fix) => ({ level, fix: fix?.id })));
+    const wrong = choices.flatMap((choice) => {
+      const { draw, startMs, endMs, verdict } = fallacyClip(id, choice);
+      const instants = range(9).map((step) => startMs + ((endMs - startMs) * step) / 8);
+      const shapes = instants.flatMap((atMs) => draw(atMs, figureSizes.small));
+      expect(JSON.stringify([verdict, shapes])).not.toMatch(/NaN|undefined|null|Infinity/);
+      return shapes.filter((shape) => {
+        if (shape.is !== 'text') return false;
+        const width = textWidth(shape.text, shape.size);
+        const left = shape.x - { start: 0, middle: width / 2, end: width }[shape.anchor];
+        return left < -1 || left + width > figureSizes.small.width + 1;
+      });
+    });
+    expect(wrong).toEqual([]);
+  });
+});
+
+test('the key cures random losses too, and a plain retry doesn’t', () => {
+  const harmedRuns = (fix: string): number =>
+    range(50).filter((seed) => {
+      const lossy: typeof reliable = {
+        ...reliable,
+        scenario: (choice) => {
+          const scenario = reliable.scenario(choice);
+          return { ...scenario, network: { ...scenario.network, loss: 0.2 }, endMs: 30_000 };
+        },
+      };
+      return !reliable.judge(runFallacy(lossy, { level: 0, fix }, seed)).isGood;
+    }).length;
+  expect(harmedRuns('key')).toBe(0);
+  expect(harmedRuns('retry')).toBeGreaterThan(15);
+});
+
+test('the article’s cache fills while Redis answers within its timeout, and never beyond that', () => {
+  expect(fallacyClip('latency', { level: 40, fix: 'cache' }).verdict.why).toContain('fills the local cache');
+  expect(fallacyClip('latency', { level: 60, fix: 'cache' }).verdict.why).toContain('never fills');
+});
+
+test('compression only postpones a full link', () => {
+  const isGood = (level: number, fix?: string): boolean => fallacyClip('bandwidth', { level, fix }).verdict.isGood;
+  expect([isGood(1500), isGood(1500, 'gzip'), isGood(2500, 'gzip')]).toEqual([false, true, false]);
+});
+
+test('every linked lesson exists', () => {
+  expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining([...linkedLessons]));
 });

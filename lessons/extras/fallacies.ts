@@ -1,20 +1,49 @@
 import type { TermId } from '../kit/story/glossary.ts';
 
-/** A common false belief about networks, as the glossary lists it. */
+/** A change to one line of a fallacy's code. Its system knows it by `id`. */
+export interface FallacyFix {
+  id: string;
+  label: string;
+  /** The index of the line, and what replaces it. */
+  line: number;
+  text: string;
+}
+
+/** The words and controls of a common false belief about networks. Its system and its picture are in `fallacies/`. */
 export interface Fallacy {
   id: 'reliable' | 'latency' | 'bandwidth' | 'secure' | 'topology' | 'administrator' | 'cost' | 'homogeneous';
   believed: string;
-  /** What is true instead. It must not answer a lesson's question. */
-  rebuttal: string;
-  /** The label of the switch that makes it false. */
+  /** What the system does, and what counts as working. */
+  setting: string;
+  /** How to read its picture. */
+  legend: string;
+  code: readonly string[];
+  /** The label of the control that makes it false. */
   fault: string;
-  /** What its figure shows. */
-  captions: readonly [whileTrue: string, whileFalse: string];
+  /** The control's values, starting with the one at which the belief holds. Two make a switch, and more a slider. */
+  levels: readonly number[];
+  /** A slider's value in words. */
+  formatLevel?: (level: number) => string;
+  fixes: readonly FallacyFix[];
+  /** The fix that holds at every level. The line that it changes is the one at fault. */
+  cure: string;
+  rule: string;
+  /** The rule in a few words, for the summary. */
   remedy: string;
-  /** The id of the lesson that teaches the remedy, or comes nearest to it. */
-  lesson: string;
+  /** Where the cure ends, and what the figure leaves out. */
+  limits: string;
+  /** What the source article says, and where it is wrong. */
+  source?: string;
+  /** The lesson that repairs the article's design, if that isn't `lesson`. */
+  sourceLesson?: string;
+  /** Only a lesson that teaches the cure. */
+  lesson?: string;
   terms: readonly TermId[];
 }
+
+const sourceTitle = 'Distributed Systems: Hard Lessons from Production';
+
+const offOrOn = [0, 1];
 
 /**
  * In the order given by L. Peter Deutsch and others at Sun Microsystems (1994); the last one is James Gosling's. Don't
@@ -24,99 +53,174 @@ export const fallacies: readonly Fallacy[] = [
   {
     id: 'reliable',
     believed: 'The network is reliable.',
-    rebuttal: 'Any message can be lost, delayed or delivered twice.',
-    fault: 'Cut the wire',
-    captions: ['Every call gets an answer.', 'No answer, and no error either. The threads wait for their timeouts.'],
-    remedy: 'Keep timeouts short, and make a call safe to repeat before you retry it.',
+    setting: 'A shop tells the bank to charge each customer $20, and ships the order.',
+    legend: 'Each row is an order. Blue arrows are charges, and green arrows are the bank’s replies.',
+    code: ['def checkout(order):', '  send(charge, order)', '  ship(order)'],
+    fault: 'Lose two messages',
+    levels: offOrOn,
+    fixes: [
+      { id: 'retry', label: 'Retry', line: 1, text: '  retry(charge, order)' },
+      { id: 'key', label: 'Retry with a key', line: 1, text: '  retry(charge, order, key=order.id)' },
+    ],
+    cure: 'key',
+    remedy: 'Retry with a key.',
+    rule: 'Silence doesn’t tell you whether it happened. Retry until you hear back, with an idempotency key.',
+    limits:
+      'The parcel waits for the retry, and the bank has to remember keys. Real retries also need backoff and a deadline.',
+    source: `In “${sourceTitle}”, a network blip lets 2,000 orders through with their payments unconfirmed. The article’s cure is a retry with no key, which is the fix that charges Cleo twice. It comes to keys much later, and never adds one to that call.`,
     lesson: 'did-it-happen',
-    terms: ['partition', 'timeout', 'idempotent'],
+    terms: ['timeout', 'idempotent'],
   },
   {
     id: 'latency',
     believed: 'Latency is zero.',
-    rebuttal: 'Every remote call takes time, and some take far longer than the rest.',
-    fault: 'Move the service far away',
-    captions: [
-      'The service is next door, so a few threads are enough.',
-      'The service is as fast as before, but the threads are all waiting for the wire.',
+    setting: 'The shop’s front page shows 8 prices from a Redis cache. It should load within 200 ms.',
+    legend: 'Three customers load the page. Each block is one wait for an answer, drawn to scale.',
+    code: ['def front_page(ids):', '  prices = map(redis.get, ids)', '  return render(prices)'],
+    fault: 'Move Redis away',
+    levels: [5, 10, 20, 30, 40, 60, 70, 80],
+    formatLevel: (ms) => `${ms} ms a trip`,
+    fixes: [
+      { id: 'cache', label: 'Local cache, 50 ms timeout', line: 1, text: '  prices = map(local_first.get, ids)' },
+      { id: 'batch', label: 'Ask for all 8 at once', line: 1, text: '  prices = redis.mget(ids)' },
     ],
-    remedy: 'Make fewer round trips: batch calls, or keep a copy nearby. Give each request a deadline.',
-    lesson: 'latency-aware-cache',
-    terms: ['deadline', 'stale'],
+    cure: 'batch',
+    remedy: 'Batch your round trips.',
+    rule: 'You pay for latency once per round trip. Count the trips, and batch them.',
+    limits: 'One trip remains, and you can batch only lookups that don’t depend on each other.',
+    source: `The local cache is from “${sourceTitle}”. It gives Redis 50 ms, and then falls back on a slower store. But it never keeps the fallback’s answers, so it can’t fill while Redis is slow. Ours starts empty, as after a deploy. Try it at 40 ms, and at 60 ms.`,
+    sourceLesson: 'latency-aware-cache',
+    terms: ['fallback', 'deadline'],
   },
   {
     id: 'bandwidth',
     believed: 'Bandwidth is infinite.',
-    rebuttal: 'Every link and every server has a limit, and you share it with others.',
-    fault: 'Send ten times the bytes',
-    captions: [
-      'The link has room to spare, so no message waits.',
-      'The same number of messages, each ten times as large. They queue for the link.',
+    setting:
+      'The shop sends its catalogue to the warehouse every second. Orders share that connection, and should get out within 1 s.',
+    legend: 'Each second adds a catalogue to the line, drawn to scale, and an order behind it.',
+    code: ['def sync():  # every second', '  rows = db.all_products()', '  warehouse.send(rows)'],
+    fault: 'Grow the catalogue',
+    levels: [100, 300, 600, 1000, 1500, 2000, 2500, 3000],
+    formatLevel: (kilobytes) => `${kilobytes / 1000} MB`,
+    fixes: [
+      { id: 'changes', label: 'Send only what changed', line: 1, text: '  rows = db.changed_products()' },
+      { id: 'gzip', label: 'Compress it', line: 2, text: '  warehouse.send(gzip(rows))' },
     ],
-    remedy: 'Send less: page, compress, or send only what changed. Limit how much is under way at once.',
-    lesson: 'timing-not-load',
+    cure: 'changes',
+    remedy: 'Send only what changed.',
+    rule: 'Once a link is full, everything on it waits. Send the changes, not the whole state.',
+    limits:
+      'Here 2% of the rows change each second, and gzip halves the bytes. A receiver that misses a change needs a full copy again.',
     terms: ['throttle', 'bulkhead'],
   },
   {
     id: 'secure',
     believed: 'The network is secure.',
-    rebuttal: 'Others can reach your servers, too. Without ACLs, any ZooKeeper client may delete your znodes.',
+    setting: 'The shop logs in to ZooKeeper, and keeps a book’s price in a znode, which is like a small file.',
+    legend: 'The padlocks show who may change each znode. Below is what each book sold for.',
+    code: ['zk = connect(login)', 'zk.create("/shop")', 'zk.create("/shop/price", 20)', 'sell(zk.get("/shop/price"))'],
     fault: 'Let a stranger in',
-    captions: ['Ana lists herself in ZooKeeper, and stays listed.', 'A stranger deletes her entry. Nobody tells her.'],
-    remedy: 'Authenticate clients, set ACLs and use TLS. Watch your own entry, so that you notice when it goes.',
-    lesson: 'registration',
+    levels: offOrOn,
+    fixes: [
+      { id: 'znode', label: 'Protect the price', line: 2, text: 'zk.create("/shop/price", 20, acl=MINE)' },
+      { id: 'all', label: 'Protect every znode', line: 0, text: 'zk = connect(login, default_acl=MINE)' },
+    ],
+    cure: 'all',
+    remedy: 'Give everything an ACL.',
+    rule: 'Logging in protects nothing until an access list (ACL) demands it. Protect every znode, and its parent too.',
+    limits:
+      'We can’t show eavesdropping: our simulated network has nobody listening. On a real one, this password travels in the clear unless you use TLS.',
     terms: ['znode'],
   },
   {
     id: 'topology',
     believed: 'Topology doesn’t change.',
-    rebuttal: 'Servers come, go and change roles while your program runs.',
+    setting: 'At startup, the shop looks up its stock server in ZooKeeper. Each order then reserves an item there.',
+    legend: 'ZooKeeper has the address, and the shop has a copy. Each arrow is a call.',
+    code: ['server = zk.get("/stock")', 'def checkout(order):', '  call(server, order)'],
     fault: 'Replace the server',
-    captions: [
-      'The app looked up its server once, at startup.',
-      'The new server is up. The app still calls the old address.',
+    levels: offOrOn,
+    fixes: [
+      { id: 'retry', label: 'Try three times', line: 2, text: '  call(server, order, tries=3)' },
+      { id: 'watch', label: 'Watch the address', line: 0, text: 'server = zk.get_and_watch("/stock")' },
     ],
-    remedy: 'Look servers up by name or in a registry, and again whenever that changes or a call fails.',
+    cure: 'watch',
+    remedy: 'Watch the address.',
+    rule: 'An address is a cached answer. Watch it, and read it again when it changes.',
+    limits: 'This is a planned handover. After a crash, calls fail until the new address is announced.',
     lesson: 'lost-watch',
-    terms: ['ensemble', 'leader'],
+    terms: ['watch', 'stale'],
   },
   {
     id: 'administrator',
     believed: 'There is one administrator.',
-    rebuttal: 'Somebody else configures the servers, the proxies and the firewall, and may not tell you.',
-    fault: 'Let ops cap the timeout',
-    captions: [
-      'Ana asked for a 12 s session, so it survives her 5 s pause.',
-      'The server granted only 4 s. The same pause ends her session.',
+    setting:
+      'Ana packs orders under a ZooKeeper lock, and Bo stands by. She asks for a 20 s session, so the lock survives 11 s offline.',
+    legend: 'Time runs to the right. Ana’s session counts down from her last contact with ZooKeeper.',
+    code: [
+      'zk = connect(session=20)',
+      'timeout = 20',
+      'with zk.lock("/packing"):',
+      '  while zk.silent_for() < timeout - 2:',
+      '    pack_next_order()',
     ],
-    remedy: 'Read the timeout that the server granted, and be ready for your session to expire.',
-    lesson: 'session',
-    terms: ['session'],
+    fault: 'Let ops cap sessions',
+    levels: [40, 20, 10, 8, 6, 4],
+    formatLevel: (seconds) => `at most ${seconds} s`,
+    fixes: [
+      { id: 'granted', label: 'Read what was granted', line: 1, text: 'timeout = zk.granted_session' },
+      { id: 'longer', label: 'Ask for 60 s', line: 0, text: 'zk = connect(session=60)' },
+    ],
+    cure: 'granted',
+    remedy: 'Read back what you were given.',
+    rule: 'Your settings are requests, and somebody else has the last word. Read back what you were given.',
+    limits:
+      'The cap is the servers’ maxSessionTimeout, and Java’s client reports the grant in getSessionTimeout(). A packer who freezes after the check can still outlive the lock. Only a fencing token stops that.',
+    terms: ['session', 'fencing-token'],
   },
   {
     id: 'cost',
     believed: 'Transport cost is zero.',
-    rebuttal: 'Each call costs CPU time and money at both ends, whether or not it was needed.',
-    fault: 'Count the time for decoding',
-    captions: [
-      'The work itself keeps about half of the workers busy.',
-      'Decoding a call takes longer than the work. Now the workers can’t keep up.',
+    setting:
+      'Four workers ask a queue for orders. An order should be picked up within 1 s, and the budget is $25 a month.',
+    legend: 'Time runs to the right. Each blue stroke is a call, and each parcel is an order.',
+    code: ['while True:', '  order = queue.receive()', '  if order: pack(order)', '  else: sleep(0.05)'],
+    fault: 'Pay for each call',
+    levels: [0, 10, 20, 40, 60, 80, 100],
+    formatLevel: (cents) => (cents === 0 ? 'free' : `$${(cents / 100).toFixed(2)} a million`),
+    fixes: [
+      { id: 'sleep', label: 'Sleep longer', line: 3, text: '  else: sleep(2)' },
+      { id: 'wait', label: 'Wait at the queue', line: 1, text: '  order = queue.receive(wait=True)' },
     ],
-    remedy: 'Make fewer calls: watch instead of polling, and put retries on a budget.',
-    lesson: 'retry-storm',
-    terms: ['watch', 'retry-budget'],
+    cure: 'wait',
+    remedy: 'Wait instead of polling.',
+    rule: 'A call that finds nothing still costs money and server time. Wait to be told, instead of polling.',
+    limits: 'The bill is these five seconds, repeated for 30 days. Each waiting worker keeps a connection open.',
+    lesson: 'thundering-herd',
+    terms: ['watch'],
   },
   {
     id: 'homogeneous',
     believed: 'The network is homogeneous.',
-    rebuttal: 'Clients of one service differ in language, version and defaults.',
-    fault: 'Give Bo another library',
-    captions: [
-      'Both sessions expire. The library opens new ones, and both are listed again.',
-      'Same code, but Bo’s library opens no new session. Only Ana comes back.',
+    setting:
+      'The shop sends each order’s 64-bit id to a courier, who looks up the address. Both are written in Python.',
+    legend: 'Each row is a parcel: the id that was sent, the id that was read, and where it went.',
+    code: ['def dispatch(order):', '  id = order.id  # 9007199254740993', '  courier.send(json.dumps(id))'],
+    fault: 'Port the courier to JavaScript',
+    levels: offOrOn,
+    fixes: [
+      { id: 'schema', label: 'Validate the id', line: 1, text: '  id = check_int64(order.id)' },
+      { id: 'text', label: 'Send it as a string', line: 1, text: '  id = str(order.id)' },
     ],
-    remedy: 'Don’t rely on a library’s defaults. Handle an expired session yourself, and test each client.',
-    lesson: 'registration',
+    cure: 'text',
+    remedy: 'Send ids as strings.',
+    rule: 'The same bytes can mean something else to another stack. Send ids as strings, and test with each client.',
+    limits:
+      'The rounding is real: your browser’s JSON.parse does it in this run. It starts above 2⁵³, so tests with small ids pass.',
     terms: ['client-library'],
   },
 ];
+
+export const linkedLessons: readonly string[] = fallacies
+  .flatMap(({ lesson, sourceLesson }) => [lesson, sourceLesson])
+  .filter((id) => id !== undefined);

@@ -1,10 +1,9 @@
-<!-- The eight fallacies, each with a figure and a switch that makes it false. The switches are kept in the browser. -->
+<!-- The eight fallacies. Which of them the reader has made false is kept in the browser. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { fallacies } from '../../../lessons/extras/fallacies.ts';
-  import { glossary } from '../../../lessons/kit/story/glossary.ts';
-  import Prose from '../../player/Prose.svelte';
   import { readStored, writeStored } from '../../storage/storage.ts';
+  import FallacySection from './FallacySection.svelte';
 
   interface Props {
     lessonTitles: Readonly<Record<string, string>>;
@@ -12,135 +11,103 @@
     stills: readonly string[];
   }
   const { lessonTitles, stills }: Props = $props();
-  let crossed = $state.raw<number[]>([]);
+  /** Of each fallacy's control, as an index into its levels. */
+  let positions = $state.raw(fallacies.map(() => 0));
+
   // The prerendered page has no storage.
-  onMount(() => void (crossed = readStored('bitten')?.match(/\d+/g)?.map(Number) ?? []));
+  onMount(() => {
+    const crossed = readStored('bitten')?.match(/\d+/g)?.map(Number) ?? [];
+    positions = fallacies.map(({ levels }, at) => (crossed.includes(at) ? levels.length - 1 : 0));
+  });
 
-  /** The simulator loads when the first figure comes into view. */
-  const seen = $state<boolean[]>([]);
-
-  const noticing = (at: number) => (element: Element) => {
-    const observer = new IntersectionObserver((entries) => (seen[at] ||= entries.at(-1)!.isIntersecting), {
-      threshold: 0.5,
-    });
-    observer.observe(element);
-    return () => observer.disconnect();
-  };
-
-  function toggle(at: number): void {
-    crossed = crossed.includes(at) ? crossed.filter((other) => other !== at) : [...crossed, at];
-    writeStored('bitten', crossed.join(','));
+  function move(at: number, position: number): void {
+    positions = positions.with(at, position);
+    writeStored('bitten', [...positions.keys()].filter((index) => positions[index]! > 0).join(','));
   }
 </script>
 
-{#snippet still(at: number)}
-  {#if crossed.includes(at)}<p class="loading-notice">Simulating…</p>
-  {:else}<div class="still" aria-hidden="true"><Prose html={stills[at]!} /></div>{/if}
-{/snippet}
-
 <main>
   <h1>The eight fallacies of distributed computing</h1>
-  <p class="muted">
-    From L. Peter Deutsch and others at Sun Microsystems; James Gosling added the eighth. Flip a switch to make one
-    false.
-  </p>
+  <p class="lead">Each program below works, as long as one belief holds. Make it false, then fix one line.</p>
   <ol>
-    {#each fallacies as { id, believed, rebuttal, fault, captions, remedy, lesson, terms }, at (id)}
-      {@const isFalse = crossed.includes(at)}
-      <li {id}>
-        <h2 class:crossed={isFalse}>{believed}</h2>
-        <p>{rebuttal}</p>
-        <div {@attach noticing(at)}>
-          {#if seen[at]}
-            {#await import('./FallacyFigure.svelte')}
-              {@render still(at)}
-            {:then { default: FallacyFigure }}
-              {#key isFalse}<FallacyFigure {id} {isFalse} />{/key}
-            {:catch}
-              The figure didn’t load. Check your connection, and reload the page.
-            {/await}
-          {:else}
-            {@render still(at)}
-          {/if}
-        </div>
-        <button type="button" class="row" role="switch" aria-checked={isFalse} onclick={() => toggle(at)}>
-          {fault}
-        </button>
-        <p aria-live="polite">{captions[Number(isFalse)]}</p>
-        <p class="remedy"><b>What to do:</b> {remedy}</p>
-        <p class="wrap muted">
-          <a class="row" href="./{lesson}.html">Lesson: {lessonTitles[lesson]}</a>
-          {#each terms as id (id)}<a class="row" href="./explore.html#/glossary/{id}">{glossary[id].term}</a>{/each}
-        </p>
+    {#each fallacies as fallacy, at (fallacy.id)}
+      <li id={fallacy.id}>
+        <FallacySection
+          {fallacy}
+          number={at + 1}
+          still={stills[at]!}
+          {lessonTitles}
+          position={positions[at]!}
+          onmove={(position) => move(at, position)}
+        />
       </li>
     {/each}
   </ol>
+  <h2>All eight programs worked at first. A test finds these bugs only if it makes the belief false.</h2>
+  <dl>
+    {#each fallacies as { id, believed, remedy } (id)}
+      <div>
+        <dt><a class="row" href="#{id}">{believed}</a></dt>
+        <dd>{remedy}</dd>
+      </div>
+    {/each}
+  </dl>
+  <p class="muted">
+    The list is from L. Peter Deutsch and others at Sun Microsystems; James Gosling added the eighth. Every figure is a
+    simulated run, and the code is a sketch of what it runs.
+  </p>
 </main>
 
 <style>
   main {
-    max-width: calc(680px + 2 * var(--edge));
-    padding-block: 24px 80px;
+    max-width: calc(1120px + 2 * var(--edge));
+    padding-block: 8px 80px;
     font-size: 17px;
   }
-  h1 {
-    padding-bottom: 12px;
+  .lead {
+    padding-block: 10px 24px;
+    color: var(--soft);
+    font-size: 19px;
   }
   li {
-    padding-top: 48px;
+    border-top: 1px solid var(--hair);
     break-inside: avoid;
   }
-  h2 {
-    font-size: 21px;
+  dl {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(250px, 1fr));
+    gap: 6px 24px;
+    margin-block: 0 36px;
   }
-  .crossed {
-    text-decoration: line-through;
-    text-decoration-thickness: 2px;
-  }
-  .still {
-    height: 100%;
-  }
-  li > div {
-    height: 220px;
-    margin-top: 14px;
-    font-family: var(--sans);
-  }
-  button {
-    gap: 10px;
-    /* The transport stands beside it. */
-    max-width: calc(100% - 124px);
-    height: 48px;
-    border: 0;
-    padding: 0;
-    background: none;
-    color: inherit;
-    font: 600 16px/1.15 var(--sans);
-    text-align: left;
-  }
-  button::before {
-    content: '';
-    flex: none;
-    width: 42px;
-    height: 24px;
-    border-radius: 12px;
-    background: radial-gradient(circle, var(--ground) 8px, transparent 9px) left / 24px no-repeat var(--soft);
-    forced-color-adjust: none;
-  }
-  [aria-checked='true']::before {
-    background-color: var(--ink);
-    background-position: right;
-  }
-  .remedy {
-    margin-top: 10px;
-  }
-  .wrap {
-    column-gap: 18px;
-  }
-  a {
-    min-width: 40px;
+  dt a {
     min-height: 40px;
-    color: var(--ink);
-    text-decoration: underline;
-    text-decoration-color: var(--line);
+    color: var(--soft);
+    font: 15px var(--sans);
+    text-decoration: underline var(--line);
+  }
+  dd {
+    margin-top: -6px;
+    font-weight: 600;
+  }
+  h2 {
+    max-width: 36em;
+    padding-block: 24px 16px;
+    font-size: 23px;
+    font-weight: 620;
+    line-height: 1.3;
+  }
+  @media (width > 900px) {
+    h1 {
+      font-size: 44px;
+    }
+  }
+  @media (width <= 900px) {
+    main {
+      max-width: calc(640px + 2 * var(--edge));
+    }
+    .lead {
+      padding-bottom: 14px;
+      font-size: 16px;
+    }
   }
 </style>
