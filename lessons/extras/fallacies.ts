@@ -81,7 +81,7 @@ export const fallacies: readonly Fallacy[] = [
     levels: [5, 10, 20, 30, 40, 60, 70, 80],
     formatLevel: (ms) => `${ms} ms a trip`,
     fixes: [
-      { id: 'cache', label: 'Local cache, 50 ms timeout', line: 1, text: '  prices = map(local_first.get, ids)' },
+      { id: 'cache', label: 'Local cache and timeout', line: 1, text: '  prices = map(local_first.get, ids)' },
       { id: 'batch', label: 'Ask for all 8 at once', line: 1, text: '  prices = redis.mget(ids)' },
     ],
     cure: 'batch',

@@ -18,6 +18,7 @@
   }
   const { fallacy, number, still, lessonTitles, position, onmove }: Props = $props();
   const { id, believed, setting, legend, levels, fixes, cure } = $derived(fallacy);
+  let figure = $state<HTMLElement>();
   let fix = $state<string>();
   /** The simulator loads when the first figure comes into view, or a control is used. */
   let isWanted = $state(false);
@@ -63,6 +64,8 @@
   function press(control: typeof lastPress): void {
     lastPress = control;
     isWanted = true;
+    // On a phone, the figure may have scrolled away. A slider must stay under the finger.
+    if (control !== 'slider') figure?.scrollIntoView({ block: 'nearest' });
   }
 </script>
 
@@ -78,7 +81,7 @@
   </div>
   <div class="code"><FallacyCode {fallacy} {fix} isBlamed={resultOf(undefined) === false} /></div>
   <div class="run">
-    <div class="figure" {@attach notice}>
+    <div class="figure" bind:this={figure} {@attach notice}>
       {#if isWanted}
         {#await import('./FallacyFigure.svelte')}
           {@render standIn()}
