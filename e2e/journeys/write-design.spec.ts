@@ -34,15 +34,17 @@ test('the first design passes, the search breaks it, and its lines reproduce tha
   await page.goto('write-design.html');
   await expect(verdict(page)).toContainText('It passes as written.');
   const code = await field(page).inputValue();
-  await press(page, 'Break it');
+  await field(page).press('ControlOrMeta+Enter');
   await expect(figure(page)).toContainText('It breaks if');
   await press(page, 'Show it as written');
   await expect(figure(page)).not.toContainText('It breaks if');
-  await field(page).press('ControlOrMeta+Enter');
+  await expect(verdict(page)).toHaveAttribute('data-mark', 'harm');
+  await press(page, 'Show it broken');
   await press(page, 'Add to the code');
   await expect(verdict(page)).toContainText('It fails as written.');
   await page.keyboard.press('ControlOrMeta+z');
   await expect(field(page)).toHaveValue(code);
+  await expect(verdict(page)).toContainText('It still breaks.');
   await open(page, withNote('From a link'));
   await expect(figure(page)).toContainText('From a link');
 });
@@ -178,4 +180,101 @@ test('a stuck worker is stopped, and the next edit runs', async ({ page }) => {
   await expect(verdict(page)).toContainText('We stopped your code');
   await field(page).fill(withNote('Running again'));
   await expect(figure(page)).toContainText('Running again');
+});
+
+test.describe('once a design has been broken', () => {
+  const heading = (page: Page) => verdict(page).getByRole('heading');
+
+  async function replace(page: Page, old: string, text: string): Promise<void> {
+    const from = (await field(page).inputValue()).indexOf(old);
+    expect(from, old).toBeGreaterThanOrEqual(0);
+    await field(page).focus();
+    await field(page).evaluate(
+      (area: HTMLTextAreaElement, [from, to]) => area.setSelectionRange(from, to),
+      [from, from + old.length],
+    );
+    await page.keyboard.insertText(text);
+  }
+
+  /** @returns a function that tells whether the verdict has been green at any moment since. */
+  async function watchForGreen(page: Page): Promise<() => Promise<boolean>> {
+    const seen = await page.getByLabel('Verdict', { exact: true }).evaluateHandle((section: HTMLElement) => {
+      const marks = [section.dataset['mark']];
+      new MutationObserver(() => marks.push(section.dataset['mark'])).observe(section, { attributes: true });
+      return marks;
+    });
+    return () => seen.evaluate((marks) => marks.includes('holds'));
+  }
+
+  test('the route’s last design turns green only for a repair, with the edit in view on a phone', async ({ page }) => {
+    test.slow();
+    const trouble = watchForTrouble(page);
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.goto('rules-essentials.html');
+    await page.getByRole('link', { name: 'Open the design' }).click();
+    const hasBeenGreen = await watchForGreen(page);
+    await press(page, 'Break it');
+    await expect(heading(page)).toHaveText('It breaks.');
+    await replace(page, '// ', '// x');
+    await expect(heading(page)).toHaveText('It still breaks.');
+    const caption = figure(page).getByRole('heading');
+    await expect(caption).toHaveText('It breaks if Worker A freezes at 2 s for 11 s.');
+    const whole = { ratio: 0.99 };
+    for (const part of [page.locator('.line.changed'), heading(page), caption])
+      await expect(part).toBeInViewport(whole);
+
+    await replace(page, 'read() {', 'read(token) { this.fence(token);');
+    await expect(caption).toBeVisible();
+    expect(await hasBeenGreen()).toBe(false);
+    await replace(page, 'ledger.read()', 'ledger.read(lock.token)');
+    await expect(heading(page)).toHaveText('Your fix holds.', { timeout: 300_000 });
+    await expect(verdict(page)).toHaveAttribute('data-mark', 'holds');
+    await expect(caption).toContainText('It survives even if');
+    const repaired = page.locator('.line.changed', { hasText: 'ledger.read' });
+    for (const part of [repaired, heading(page), caption]) await expect(part).toBeInViewport(whole);
+
+    const caveat = verdict(page).getByText('The search assumed');
+    await expect(caveat).toBeHidden();
+    await verdict(page).getByText('What the search tried and assumed').click();
+    await expect(caveat).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+    await field(page).press('ControlOrMeta+z');
+    await expect(heading(page)).toHaveText('It still breaks.');
+    expect(trouble).toEqual([]);
+  });
+
+  test('a typo, moved lines, a dodge, a reload and a deleted claim never turn it green', async ({ page }) => {
+    await page.goto('write-design.html#example=lease');
+    let hasBeenGreen = await watchForGreen(page);
+    await press(page, 'Break it');
+    await expect(heading(page)).toHaveText('It breaks.');
+    await replace(page, 'const leaseMs', '(const leaseMs');
+    await expect(heading(page)).toHaveText('It doesn’t run.');
+    await replace(page, '(const leaseMs', '\n\nconst leaseMs');
+    await expect(verdict(page)).toContainText(/It still breaks.*Line 24/s);
+    await replace(page, "at('35s'", "at('40s'");
+    await expect(verdict(page)).toContainText(/It breaks another way.*It survives the last counterexample/s);
+    expect(await hasBeenGreen()).toBe(false);
+
+    await page.reload();
+    hasBeenGreen = await watchForGreen(page);
+    await expect(heading(page)).toHaveText('It breaks.');
+    await replace(page, 'claim.always', '// claim.always');
+    await expect(verdict(page)).toContainText(
+      /No counterexample found.*The claim that the last counterexample broke is gone/s,
+    );
+    expect(await hasBeenGreen()).toBe(false);
+
+    await picker(page).selectOption({ index: 0 });
+    await expect(heading(page)).toHaveText('It passes as written.');
+  });
+
+  test('a claim that can’t be false is no repair', async ({ page }) => {
+    await page.goto('write-design.html#example=last-seat');
+    await press(page, 'Break it');
+    await expect(heading(page)).toHaveText('It breaks.');
+    await replace(page, '!(mia.hasSeat && noor.hasSeat)', 'true');
+    await expect(verdict(page).getByText('was never at risk')).toBeVisible();
+    await expect(verdict(page)).toHaveAttribute('data-mark', 'waits');
+  });
 });

@@ -1,6 +1,7 @@
 <!-- The JavaScript half of the write page: a design's code, its verdict and its diagram. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { designFragment, maxLinkedCharacters } from '../../address/design-link.ts';
   import Editor from '../../exercise/Editor.svelte';
   import DropTrace from '../trace/DropTrace.svelte';
@@ -17,8 +18,10 @@
 
   const { design }: { design: OpenDesign } = $props();
   const runner = new DesignRunner();
+  const isPhone = new MediaQuery('(max-width: 900px)');
   let editor = $state<ReturnType<typeof Editor>>();
   let diagram = $state<ReturnType<typeof Diagram>>();
+  let codeBox = $state<HTMLElement>();
   let result: HTMLElement;
   let step = $state<number>();
   let shared = $state('');
@@ -27,8 +30,11 @@
 
   const { code, edition } = $derived(design);
   const verdict = $derived(verdictOf(runner));
-  const found = $derived(runner.search?.report?.found);
-  const shown = $derived(found?.lines.length ? found : runner.written);
+  const { found, replay, written } = $derived(runner);
+  /** The reader can change it, and each counterexample starts afresh. */
+  let showsWritten = $derived(found === undefined);
+  const survived = $derived(replay?.outcome === 'survives' ? replay.drawn : undefined);
+  const shown = $derived(found ? (showsWritten ? written : found) : (survived ?? written));
   const isStale = $derived(runner.mistake !== undefined);
   const currentLine = $derived(
     step === undefined || isStale || runner.isPending ? undefined : shown?.sequence.rows[step]?.line,
@@ -37,7 +43,7 @@
 
   $effect(() => {
     void edition;
-    runner.clear();
+    untrack(() => runner.clear(design.wasBroken ? code : undefined));
     $effect(() => {
       const typed = code;
       untrack(() => runner.draw(typed));
@@ -49,11 +55,21 @@
     step = undefined;
   });
 
-  // On a phone, the result begins below the editor.
-  const searchState = $derived(runner.search?.state);
   $effect(() => {
-    if (searchState === 'finished') result.scrollIntoView({ block: 'nearest' });
+    if (runner.brokenCode !== undefined) untrack(() => design.noteBroken());
   });
+
+  // On a phone, the result begins below the editor. A search that an edit has started must not scroll that edit away.
+  const isAnswered = $derived(runner.search?.state === 'finished' && !runner.search.isAutomatic);
+  $effect(() => {
+    if (isAnswered) result.scrollIntoView({ block: 'nearest' });
+  });
+
+  function edit(text: string): void {
+    design.edit(text);
+    // On a phone, the edit, its verdict and the diagram's heading then share the screen.
+    if (isPhone.current) codeBox?.scrollIntoView({ block: 'start' });
+  }
 
   const goToLine = (line: number) => editor?.goTo(line);
 
@@ -99,37 +115,26 @@
       </p>{/if}
     <!-- Another design gets a new field, so that Undo can't mix the two. -->
     {#key edition}
-      <div class="code stack">
+      <div class="code stack" bind:this={codeBox}>
         <Editor
           bind:this={editor}
           title="Your design"
           text={code}
+          start={runner.brokenCode}
           {marks}
           {currentLine}
           isLive
-          oninput={(text) => design.edit(text)}
+          oninput={edit}
           onrun={() => runner.startSearch()}
         />
       </div>
     {/key}
-    {#if shown?.logs.length && !isStale}
-      <section class="console" aria-labelledby="console">
-        <h2 id="console" class="muted">Console</h2>
-        <Notes notes={shown.logs} online={goToLine} />
-      </section>
-    {/if}
-    <ShareButtons
-      fragment={code.length > maxLinkedCharacters ? undefined : () => designFragment(code)}
-      {fence}
-      save={diagram?.save}
-      saveLabel="Save SVG"
-      ondone={(message) => (shared = message)}
-    />
   </div>
-  <div class="result stack" class:found bind:this={result}>
+  <div class="result stack" class:found={shown?.sequence.heading} bind:this={result}>
     <Verdict
       {runner}
       {verdict}
+      bind:showsWritten
       online={goToLine}
       onadd={addLines}
       onundo={added?.after === code ? () => editor?.replaceFrom(added!.before.length, '') : undefined}
@@ -146,8 +151,23 @@
       />
     {/if}
   </div>
+  <div class="foot stack">
+    {#if shown?.logs.length && !isStale}
+      <section class="console" aria-labelledby="console">
+        <h2 id="console" class="muted">Console</h2>
+        <Notes notes={shown.logs} online={goToLine} />
+      </section>
+    {/if}
+    <ShareButtons
+      fragment={code.length > maxLinkedCharacters ? undefined : () => designFragment(code)}
+      {fence}
+      save={diagram?.save}
+      saveLabel="Save SVG"
+      ondone={(message) => (shared = message)}
+    />
+  </div>
   <div class="unseen" role="status">
-    {shared || [found?.heading ?? verdict.heading, verdict.notes[0]?.message].join(' ')}
+    {shared || [verdict.heading, shown?.sequence.heading, verdict.notes[0]?.message].join(' ')}
   </div>
 </div>
 
@@ -200,7 +220,9 @@
   }
   @media screen and (max-width: 900px) {
     .code {
-      height: max(200px, 100svh - 370px);
+      height: max(200px, 100svh - 420px);
+      margin-bottom: 8px;
+      scroll-margin-top: 8px;
     }
     /* A counterexample's verdict, heading and marked row fit on one screen. */
     .found {
@@ -214,7 +236,7 @@
   @media screen and (min-width: 901px) {
     .design {
       display: grid;
-      grid-template: minmax(0, 1fr) / repeat(2, minmax(0, 1fr));
+      grid-template: minmax(0, 1fr) auto / repeat(2, minmax(0, 1fr));
       column-gap: 28px;
       height: max(480px, 100dvh - 56px);
       padding: 8px 0 4px;
@@ -224,6 +246,9 @@
     }
     .code {
       flex: 1;
+    }
+    .result {
+      grid-area: 1 / 2 / -1;
     }
   }
   /* Other pages stop growing at this width. */

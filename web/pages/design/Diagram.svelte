@@ -45,7 +45,7 @@
 
   const isMeasured = $derived(width > 0);
 
-  // Typing keeps the reader's place, but a counterexample opens at the row where it goes wrong.
+  // Typing keeps the reader's place, but a counterexample opens at the row where it goes wrong, or is now refused.
   $effect(() => {
     sheet.scrollTop = 0;
     if (heading === undefined || !isMeasured) return;
@@ -53,7 +53,8 @@
   });
 
   function revealMarked(): void {
-    const marked = rows[sequence.rows.findIndex(isDecisive)];
+    const marked =
+      rows[sequence.rows.findIndex(isDecisive)] ?? rows[sequence.rows.findLastIndex(({ look }) => look === 'error')];
     if (marked)
       sheet.scrollTop = Math.min(marked.top - namesHeight, marked.bottom + roomBelowMarked - sheet.clientHeight);
   }

@@ -1,5 +1,6 @@
 <!-- What the run or the search found, and the button that starts and stops the search. -->
 <script lang="ts">
+  import type { SummaryParagraph } from '../../../core/authoring/design/search/summary.ts';
   import { counted } from '../../../core/text/count.ts';
   import type { DesignRunner } from './design-runner.svelte.ts';
   import Notes from './Notes.svelte';
@@ -8,28 +9,38 @@
   interface Props {
     runner: DesignRunner;
     verdict: PageVerdict;
+    /** The diagram shows the run as written, although there is a counterexample. */
+    showsWritten: boolean;
     online: (line: number) => void;
     onadd: (lines: string[]) => void;
     /** Present while the added lines are the last edit. */
     onundo: (() => void) | undefined;
   }
-  const { runner, verdict, online, onadd, onundo }: Props = $props();
-  const report = $derived(runner.search?.report);
-  const lines = $derived(report?.found?.lines ?? []);
-  const isSearching = $derived(runner.search?.state === 'running');
+  let { runner, verdict, showsWritten = $bindable(), online, onadd, onundo }: Props = $props();
+  const { search, isSearching } = $derived(runner);
+  const report = $derived(search?.report);
+  const found = $derived(isSearching || runner.mistake ? undefined : runner.found);
+  const summary = $derived(isSearching ? [] : (report?.summary ?? []));
+  /** An idle claim is why the verdict isn't green, so it isn't folded. */
+  const isCaveat = ({ topic }: SummaryParagraph): boolean => topic !== 'result' && topic !== 'idleClaim';
+  const caveats = $derived(summary.length > 0 ? summary.filter(isCaveat) : found?.assumed.map((text) => ({ text })));
   /** One button, so that it keeps the focus. */
   const action = $derived.by(() => {
     if (isSearching) return { label: 'Stop', run: () => runner.stopSearch() };
-    if (lines.length > 0) return { label: 'Show it as written', run: () => (runner.search = undefined) };
+    if (found)
+      return {
+        label: showsWritten ? 'Show it broken' : 'Show it as written',
+        run: () => (showsWritten = !showsWritten),
+      };
     if (onundo) return { label: 'Undo', run: onundo };
-    return { label: 'Break it', run: () => runner.startSearch(), isMain: !runner.mistake };
+    return { label: 'Break it', run: () => runner.startSearch(), isMain: !runner.mistake && verdict.mark !== 'holds' };
   });
   /** What `--another` and `--longer` do on the command line. */
   const further = $derived.by(() => {
-    if (runner.search?.state !== 'finished') return undefined;
-    const { another = 0, longer = 0 } = runner.search.options;
-    if (lines.length > 0) return { label: 'Find another', options: { another: another + 1, longer } };
-    if (report?.found || !report?.isCutShort) return undefined;
+    const { another = 0, longer = 0 } = search?.options ?? {};
+    const isQuiet = search?.state === 'finished' && !report?.found;
+    if (found && !isQuiet) return { label: 'Find another', options: { another: another + 1, longer } };
+    if (!isQuiet || !report?.isCutShort) return undefined;
     return { label: 'Search five times as long', options: { another, longer: longer + 1 } };
   });
 </script>
@@ -42,7 +53,7 @@
     </button>
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="details" role="group" aria-label="Details" tabindex={runner.search ? 0 : undefined}>
+  <div class="details" role="group" aria-label="Details" tabindex={search || found ? 0 : undefined}>
     {#if isSearching}
       <label class="row muted">
         <progress value={report?.part ?? 0}></progress>
@@ -51,23 +62,36 @@
     {/if}
     {#if verdict.hint}<p class="muted">{verdict.hint}</p>{/if}
     <Notes notes={verdict.notes} {online} />
-    {#if !isSearching}
-      {#each report?.summary ?? [] as paragraph (paragraph)}
-        <p>{paragraph.text}</p>
-        {#if paragraph.lines}{@render offer(paragraph.lines)}{/if}
-      {/each}
+    {@render paragraphs(summary.filter((paragraph) => !isCaveat(paragraph)))}
+    {#if found}
+      {#each found.notes as text (text)}<p>{text}</p>{/each}
+      {@render offer(found.lines)}
     {/if}
-    {#if lines.length > 0}{@render offer(lines)}{/if}
-    {#each [...(report?.found?.notes ?? []), ...(report?.found?.assumed ?? [])] as text (text)}
-      <p>{text}</p>
-    {/each}
-    {#if further}
-      <button type="button" class="chip no-print" onclick={() => runner.startSearch(further.options)}>
-        {further.label}
-      </button>
+    {#if caveats?.length}
+      <details>
+        <summary>What the search {summary.length > 0 ? 'tried and assumed' : 'assumed'}</summary>
+        {@render paragraphs(caveats)}
+        {#if summary.length > 0}{@render searchFurther()}{/if}
+      </details>
     {/if}
+    {#if summary.length === 0}{@render searchFurther()}{/if}
   </div>
 </section>
+
+{#snippet paragraphs(list: readonly Omit<SummaryParagraph, 'topic'>[])}
+  {#each list as paragraph (paragraph)}
+    <p>{paragraph.text}</p>
+    {#if paragraph.lines}{@render offer(paragraph.lines)}{/if}
+  {/each}
+{/snippet}
+
+{#snippet searchFurther()}
+  {#if further}
+    <button type="button" class="chip no-print" onclick={() => runner.startSearch(further.options)}>
+      {further.label}
+    </button>
+  {/if}
+{/snippet}
 
 {#snippet offer(code: string[])}
   <div class="offer row wrap">
@@ -116,6 +140,14 @@
   }
   p {
     padding-bottom: 6px;
+  }
+  summary {
+    width: fit-content;
+    min-height: 40px;
+    padding: 9px 0;
+    color: var(--soft);
+    cursor: pointer;
+    outline-offset: -2px;
   }
   progress {
     width: calc(100% - 132px);

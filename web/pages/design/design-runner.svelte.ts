@@ -2,47 +2,90 @@ import type { DesignSearchOptions } from '../../../core/authoring/design/search/
 import { askSandbox, StuckError } from '../../sandbox/ask-sandbox.ts';
 import { failureMessage } from '../../worker.ts';
 import { designWorker } from './design-worker.ts';
-import type { DesignJob, DesignReply, MistakeReply, SearchReply, WrittenReply } from './replies.ts';
+import type {
+  DesignJob,
+  DesignReply,
+  FoundReply,
+  MistakeReply,
+  ReplayReply,
+  SearchReply,
+  WrittenReply,
+} from './replies.ts';
 
 const typingPauseMs = 150;
+/** A search waits for a longer pause, because the next edit has to stop it, and so start a new worker. */
+const searchPauseMs = 700;
 /** An outdated run gets this long to finish, because stopping it means starting a new worker. */
 const graceMs = 1000;
 
 interface PageSearch {
   state: 'running' | 'stopped' | 'finished';
   options: DesignSearchOptions;
+  /** An edit started it, and not the reader. */
+  isAutomatic?: boolean;
   report?: SearchReply | undefined;
   /** What stopped it, if the reader didn't. */
   mistake?: MistakeReply | undefined;
 }
 
-/** The page's side of the worker. It runs one job at a time, and only the latest job's replies count. */
+/**
+ * The page's side of the worker. It runs one job at a time, and only the latest job's replies count.
+ *
+ * Once a search has broken the design, every edit is judged: the last counterexample is replayed, and a new search follows
+ * unless that still breaks it.
+ */
 export class DesignRunner {
   /** Of the last code that ran. */
   written = $state.raw<WrittenReply>();
   mistake = $state.raw<MistakeReply>();
-  /** The code has changed since those two. */
+  /** What the last counterexample does to that code. */
+  replay = $state.raw<ReplayReply>();
+  /** The code has changed since those three. */
   isPending = $state(true);
   search = $state.raw<PageSearch>();
+  /** The version that a search broke first. */
+  brokenCode = $state<string>();
   #code = '';
+  #last: FoundReply | undefined;
   #latest: DesignJob | undefined;
   #running: { abort: () => void; ended: Promise<void> } | undefined;
   #pause: ReturnType<typeof setTimeout> | undefined;
 
-  /** For another design, of which the last picture says nothing. */
-  clear(): void {
+  /** The counterexample that breaks the last code that ran. */
+  get found(): FoundReply | undefined {
+    const found = this.search?.report?.found;
+    if (found?.lines.length) return found;
+    return this.replay?.outcome === 'breaks' ? this.replay.found : undefined;
+  }
+
+  /** Includes the pauses before an automatic search. */
+  get isSearching(): boolean {
+    return this.search ? this.search.state === 'running' : this.#needsSearch();
+  }
+
+  /**
+   * For another design, of which the last picture and counterexample say nothing.
+   *
+   * @param brokenCode its code, if a search had broken it before the page was reloaded.
+   */
+  clear(brokenCode: string | undefined): void {
+    this.stopSearch();
+    this.search = undefined;
     this.written = undefined;
     this.mistake = undefined;
+    this.replay = undefined;
+    this.#last = undefined;
+    this.brokenCode = brokenCode;
   }
 
   draw(code: string): void {
     this.stopSearch();
-    this.search = undefined;
+    this.#endSearch();
     this.#code = code;
     this.#latest = undefined;
     this.isPending = true;
     clearTimeout(this.#pause);
-    this.#pause = setTimeout(() => void this.#run('draw'), this.written || this.mistake ? typingPauseMs : 0);
+    this.#pause = setTimeout(() => void this.#judge(), this.written || this.mistake ? typingPauseMs : 0);
   }
 
   async startSearch(options: DesignSearchOptions = {}): Promise<void> {
@@ -52,21 +95,47 @@ export class DesignRunner {
     if (this.mistake) this.isPending = true;
     if (this.isPending && !(await this.#run('draw'))) return;
     if (this.mistake) return;
+    this.#endSearch();
     this.search = { state: 'running', options };
-    if (await this.#run('search', options))
-      this.search = { ...this.search, state: this.search.mistake ? 'stopped' : 'finished' };
+    await this.#finishSearch(options);
   }
 
   stopSearch(): void {
     if (this.search?.state !== 'running') return;
+    clearTimeout(this.#pause);
     this.#latest = undefined;
     this.#running?.abort();
     this.search = { ...this.search, state: 'stopped' };
   }
 
+  /** Its counterexample stands until a replay says otherwise. */
+  #endSearch(): void {
+    const { found } = this;
+    if (found) this.replay = { outcome: 'breaks', found };
+    this.search = undefined;
+  }
+
+  #needsSearch(): boolean {
+    const passes = !this.mistake && this.written?.findings.every(({ kind }) => kind === 'untested') === true;
+    return this.brokenCode !== undefined && passes && !this.found;
+  }
+
+  async #judge(): Promise<void> {
+    if (!(await this.#run('draw')) || !this.#needsSearch()) return;
+    this.search = { state: 'running', options: {}, isAutomatic: true };
+    this.#pause = setTimeout(() => void this.#finishSearch({}), searchPauseMs);
+  }
+
+  async #finishSearch(options: DesignSearchOptions): Promise<void> {
+    if (await this.#run('search', options))
+      this.search = { ...this.search!, state: this.search!.mistake ? 'stopped' : 'finished' };
+  }
+
   /** @returns whether it is still the latest job when it ends. */
   async #run(is: DesignJob['is'], options?: DesignSearchOptions): Promise<boolean> {
-    const job = (this.#latest = { is, code: this.#code, options });
+    // With the counterexample's lines in the code, a replay would inject its faults twice.
+    const isInCode = this.#last?.lines.every((line) => this.#code.includes(line));
+    const job = (this.#latest = { is, code: this.#code, options, last: isInCode ? undefined : this.#last?.kept });
     const grace = this.#running && setTimeout(this.#running.abort, graceMs);
     await this.#running?.ended;
     clearTimeout(grace);
@@ -97,9 +166,13 @@ export class DesignRunner {
     this.isPending = false;
     if (reply.is === 'written') {
       this.written = reply;
+      this.replay = reply.replay;
       this.mistake = undefined;
-    } else if (reply.is === 'search') this.search = { state: 'running', options: job.options ?? {}, report: reply };
+    } else if (reply.is === 'search') this.search = { ...this.search!, report: reply };
     else if (this.search) this.search = { ...this.search, mistake: reply };
     else this.mistake = reply;
+    if (!this.found) return;
+    this.#last = this.found;
+    this.brokenCode ??= job.code;
   }
 }

@@ -1,6 +1,7 @@
 /** Draws or searches a design. Every job gets a sandbox of its own, which is opened while the reader is still typing. */
 import guest from 'virtual:design-guest';
 import { loadDesign } from '../../../core/authoring/design/load-design.ts';
+import { replayCounterexample } from '../../../core/authoring/design/search/replay.ts';
 import { searchDesign } from '../../../core/authoring/design/search/search-design.ts';
 import { designJavaScript } from '../../../core/authoring/sandbox/design-javascript.ts';
 import { ProgramError } from '../../../core/authoring/sandbox/program-error.ts';
@@ -11,13 +12,27 @@ import { readDesign } from '../../../core/embedding/fence/design-spec.ts';
 import { compileQuickJs } from '../../sandbox/compile-quickjs.ts';
 import { onJob } from '../../worker.ts';
 import type { RealReply } from './real-reply.ts';
-import { type DesignJob, type DesignReply, searchReply, writtenReply } from './replies.ts';
+import {
+  type DesignJob,
+  type DesignReply,
+  replayReply,
+  searchReply,
+  type WrittenReply,
+  writtenReply,
+} from './replies.ts';
 
 const progressEveryMs = 100;
 
 const compiled = compileQuickJs();
 const open = async (): Promise<Sandbox> => openSandbox({ wasmModule: await compiled, guest }, 'design');
 let spare: Promise<Sandbox> | undefined;
+
+function draw(design: Design, last: DesignJob['last']): WrittenReply {
+  // This comes first, since a replay that exceeds a limit leaves the sandbox unusable.
+  const written = writtenReply(design);
+  const replay = last && replayCounterexample(design, last);
+  return { ...written, replay: replay && replayReply(design, replay) };
+}
 
 function search(design: Design, options: DesignJob['options'], reply: (reply: DesignReply) => void): void {
   const steps = searchDesign(design, options);
@@ -31,7 +46,7 @@ function search(design: Design, options: DesignJob['options'], reply: (reply: De
   reply(searchReply(design, step.value));
 }
 
-onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, options, trace }, reply) => {
+onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, options, last, trace }, reply) => {
   const opening = spare ?? open();
   spare = undefined;
   const sandbox = await opening;
@@ -43,7 +58,7 @@ onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, options, trace }, r
     if (real) {
       const load: LoadDesign = async (release) => loadDesign(release ? await open() : sandbox, javascript, release);
       reply(await real.realReply(load, trace));
-    } else if (is === 'draw') reply(writtenReply(loadDesign(sandbox, javascript)));
+    } else if (is === 'draw') reply(draw(loadDesign(sandbox, javascript), last));
     else search(loadDesign(sandbox, javascript), options, reply);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;

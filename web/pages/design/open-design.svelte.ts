@@ -8,6 +8,9 @@ export interface DesignChoice {
   draft?: string | undefined;
 }
 
+/** An entry of the browser's history. */
+type DesignVisit = DesignChoice & { wasBroken?: boolean };
+
 /** The code in the editor. Examples and links never overwrite anything: the first edit turns them into a new draft. */
 export class OpenDesign {
   code = $state('');
@@ -17,6 +20,8 @@ export class OpenDesign {
   edition = $state(0);
   linkProblem = $state('');
   isUnsaved = $state(false);
+  /** A search has broken this design, or an earlier version of it. It survives a reload. */
+  wasBroken = false;
   #draft: DesignDraft | undefined;
 
   edit(code: string): void {
@@ -26,7 +31,12 @@ export class OpenDesign {
     this.isUnsaved = hasUnsavedDrafts();
     if (this.choice.draft === this.#draft.id && location.hash === '') return;
     this.choice = { draft: this.#draft.id };
-    history.replaceState(this.choice, '', addressOf(this.choice));
+    this.#saveVisit(addressOf(this.choice));
+  }
+
+  noteBroken(): void {
+    this.wasBroken = true;
+    this.#saveVisit();
   }
 
   choose(choice: DesignChoice): void {
@@ -42,9 +52,15 @@ export class OpenDesign {
     this.linkProblem = linked && 'problem' in linked ? linked.problem : '';
     if (example !== undefined && !examples.has(example))
       this.linkProblem = 'This link’s example doesn’t exist. Choose one from the list.';
+    const visit = (history.state as DesignVisit | null) ?? {};
+    this.wasBroken = visit.wasBroken === true;
     if (linked && 'code' in linked) this.#show(linked.code, {});
-    else this.#open(example === undefined ? ((history.state as DesignChoice | null) ?? {}) : { example });
-    history.replaceState(this.choice, '');
+    else this.#open(example === undefined ? visit : { example });
+    this.#saveVisit();
+  }
+
+  #saveVisit(address?: string): void {
+    history.replaceState({ ...this.choice, wasBroken: this.wasBroken } satisfies DesignVisit, '', address);
   }
 
   /** Falls back on the latest draft, and then on the first example. */

@@ -8,6 +8,12 @@ import type {
   DesignSearch,
   DesignSearchOptions,
 } from '../../../core/authoring/design/search/search-design.ts';
+import {
+  type KeptCounterexample,
+  keepCounterexample,
+  type Replay,
+  type ReplayObstacle,
+} from '../../../core/authoring/design/search/replay.ts';
 import { excerptAtRow } from '../../../core/pictures/frame/sequence/excerpt.ts';
 import type { Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
@@ -16,6 +22,8 @@ export interface DesignJob {
   is: 'draw' | 'search';
   code: string;
   options?: DesignSearchOptions | undefined;
+  /** The last counterexample, which is replayed when the code is drawn. */
+  last?: KeptCounterexample | undefined;
   /** A real run of that code, which is drawn too. */
   trace?: Trace;
 }
@@ -38,11 +46,22 @@ interface DrawnRuns {
 export interface WrittenReply extends DrawnRuns, Pick<Design, 'findings' | 'warnings'> {
   is: 'written';
   claims: DesignRun['plan']['claims'];
+  replay?: ReplayReply | undefined;
 }
 
-export interface SearchReply extends Pick<DesignSearch, 'runs' | 'part' | 'summary' | 'isCutShort'> {
+export interface FoundReply
+  extends DrawnRuns, Pick<DesignCounterexample, 'heading' | 'message' | 'line' | 'lines' | 'notes' | 'assumed'> {
+  kept: KeptCounterexample;
+}
+
+export type ReplayReply =
+  | { outcome: 'breaks'; found: FoundReply }
+  | { outcome: 'survives'; drawn: DrawnRuns }
+  | { outcome: ReplayObstacle };
+
+export interface SearchReply extends Pick<DesignSearch, 'runs' | 'part' | 'unjudged' | 'summary' | 'isCutShort'> {
   is: 'search';
-  found?: DrawnRuns & Pick<DesignCounterexample, 'heading' | 'message' | 'line' | 'lines' | 'notes' | 'assumed'>;
+  found?: FoundReply | undefined;
 }
 
 /** @param judged the design's real runs, if those are to be drawn. */
@@ -59,23 +78,27 @@ export function writtenReply(design: Design, judged: Design<CaseRun> = design): 
 }
 
 export function searchReply(design: Design, search: DesignSearch): SearchReply {
-  const { runs, part, summary, isCutShort, counterexample } = search;
-  const progress: SearchReply = { is: 'search', runs, part, summary, isCutShort };
-  if (!counterexample) return progress;
-  const { caseIndex, run, heading, message, line, lines, notes, assumed } = counterexample;
-  return {
-    ...progress,
-    found: {
-      ...diagramOf([{ source: design.cases[caseIndex]!, run }], heading),
-      logs: consoleOf(run),
-      heading,
-      message,
-      line,
-      lines,
-      notes,
-      assumed,
-    },
-  };
+  const { runs, part, unjudged, summary, isCutShort, counterexample } = search;
+  const found = counterexample && foundReply(design, counterexample);
+  return { is: 'search', runs, part, unjudged, summary, isCutShort, found };
+}
+
+export function replayReply(design: Design, replay: Replay): ReplayReply {
+  if (replay.outcome === 'breaks') return { outcome: 'breaks', found: foundReply(design, replay.counterexample) };
+  return replay.outcome === 'survives' ? { outcome: 'survives', drawn: drawnRun(design, replay) } : replay;
+}
+
+function foundReply(design: Design, counterexample: DesignCounterexample): FoundReply {
+  const { heading, message, line, lines, notes, assumed } = counterexample;
+  const kept = keepCounterexample(design, counterexample);
+  return { ...drawnRun(design, counterexample), heading, message, line, lines, notes, assumed, kept };
+}
+
+function drawnRun(
+  { cases }: Design,
+  { caseIndex, run, heading }: Pick<DesignCounterexample, 'caseIndex' | 'run' | 'heading'>,
+): DrawnRuns {
+  return { ...diagramOf([{ source: cases[caseIndex]!, run }], heading), logs: consoleOf(run) };
 }
 
 function diagramOf(runs: readonly RunOfCase[], heading?: string): Omit<DrawnRuns, 'logs'> {

@@ -1,6 +1,6 @@
 import { counted } from '../../../core/text/count.ts';
 import type { DesignRunner } from './design-runner.svelte.ts';
-import type { WrittenReply } from './replies.ts';
+import type { ReplayReply, WrittenReply } from './replies.ts';
 
 export interface LineNote {
   /** As the editor marks its line. */
@@ -12,38 +12,61 @@ export interface LineNote {
 export interface PageVerdict {
   mark: 'holds' | 'harm' | 'waits' | 'idle';
   heading: string;
-  hint?: string;
+  hint?: string | undefined;
   notes: LineNote[];
 }
 
-type RunnerState = Pick<DesignRunner, 'written' | 'mistake' | 'search'>;
+type RunnerState = Pick<DesignRunner, 'written' | 'mistake' | 'replay' | 'search' | 'found' | 'isSearching'>;
 
-export function verdictOf({ written, mistake, search }: RunnerState): PageVerdict {
+const replayHints: Record<Exclude<ReplayReply['outcome'], 'breaks'>, string> = {
+  survives: 'It survives the last counterexample.',
+  inapplicable: 'The last counterexample doesn’t apply to this code.',
+  assumedAway: 'Its assumptions now rule out the last counterexample.',
+  unclaimed: 'The claim that the last counterexample broke is gone.',
+  unjudged: 'The last counterexample now has no verdict.',
+};
+
+/** Green needs a search of this very code. One run, as written or replayed, never earns it. */
+export function verdictOf(state: RunnerState): PageVerdict {
+  const { written, mistake, replay, search, found } = state;
   if (mistake) return { mark: 'harm', heading: 'It doesn’t run.', notes: [{ ...mistake, kind: 'error' }] };
   if (!written) return { mark: 'idle', heading: 'Running…', notes: [] };
   const verdict = writtenVerdict(written);
-  if (!search) return verdict;
   const { notes } = verdict;
-  const { found, runs = 0 } = search.report ?? {};
-  if (search.state === 'running') return { mark: 'idle', heading: 'Searching…', notes };
-  if (found?.lines.length === 0) return { ...verdict, hint: 'No search is needed. Fix this first:' };
-  if (found)
-    return {
-      mark: 'harm',
-      heading: 'It breaks.',
-      notes: [{ kind: 'harm', line: found.line, message: found.message }, ...notes],
-    };
-  if (search.state === 'finished')
-    return { mark: 'idle', heading: `No ${search.options.another ? 'other ' : ''}counterexample found.`, notes };
+  const hint = replay && replay.outcome !== 'breaks' ? replayHints[replay.outcome] : undefined;
+  if (state.isSearching) return { mark: 'idle', heading: 'Searching…', hint, notes };
+  if (found) {
+    const harm: LineNote = { kind: 'harm', line: found.line, message: found.message };
+    return { mark: 'harm', heading: brokenHeading(state), hint, notes: [harm, ...notes] };
+  }
+  if (!search) return verdict.mark === 'holds' ? { ...verdict, mark: 'waits' } : verdict;
+  if (search.report?.found) return { ...verdict, hint: 'No search is needed. Fix this first:' };
+  if (search.state === 'finished') return { ...quietVerdict(state, verdict), hint, notes };
   const wasSimplifying = search.report?.summary.length === 0;
   return {
     mark: 'waits',
-    heading: `Stopped after ${counted(runs, 'runs')}.`,
+    heading: `Stopped after ${counted(search.report?.runs ?? 0, 'runs')}.`,
     hint: wasSimplifying
       ? 'It had found a counterexample, and was still simplifying it. Let it finish to see it.'
       : 'The search didn’t finish, so it has no verdict.',
     notes: search.mistake ? [{ ...search.mistake, kind: 'error' }, ...notes] : notes,
   };
+}
+
+function brokenHeading({ replay, search }: RunnerState): string {
+  if (search?.report?.found) return replay && replay.outcome !== 'breaks' ? 'It breaks another way.' : 'It breaks.';
+  return search?.state === 'finished' && search.options.another ? 'No other counterexample found.' : 'It still breaks.';
+}
+
+/** A search that finds nothing is good news only if it could judge every run, and had something to break. */
+function quietVerdict({ replay, search }: RunnerState, asWritten: PageVerdict): Pick<PageVerdict, 'mark' | 'heading'> {
+  const { unjudged, summary } = search!.report!;
+  const heading = 'No counterexample found.';
+  if (unjudged > 0 || summary.some(({ topic }) => topic === 'idleClaim')) return { mark: 'waits', heading };
+  // A design whose bug was a deadlock needs no claim.
+  if (replay?.outcome === 'survives' && asWritten.mark !== 'waits')
+    return { mark: 'holds', heading: 'Your fix holds.' };
+  return { mark: asWritten.mark, heading };
 }
 
 /** The editor shows the last mark of a line, and the notes begin with the most serious. */

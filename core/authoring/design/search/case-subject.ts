@@ -31,6 +31,7 @@ import {
   type BrokenRun,
   type CaseBaseline,
   type DisturbedRun,
+  type RunJudgement,
   type UnjudgedReason,
 } from './judge-run.ts';
 import type { KnownHarms } from './known-harms.ts';
@@ -123,6 +124,12 @@ export class CaseSubject implements RaceSubject {
       return typeof judgement === 'object' && !this.#known.newIn(judgement);
     };
     return singles.some(isKnown) ? undefined : harm;
+  }
+
+  /** One run, judged as `run` judges it. */
+  replay(variation: Variation): { played: DisturbedRun; judgement: RunJudgement } {
+    const played = this.#play(variation, this.#laterEndMs(variation));
+    return { played, judgement: this.#judge(variation, played) };
   }
 
   /** Keeps the run's own length, if that is enough to show the harm. */

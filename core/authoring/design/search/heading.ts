@@ -14,10 +14,10 @@ export function headingOf(
   { title }: DesignCase,
   run: DesignRun,
   disturbances: readonly Disturbance[],
-  lead = '',
+  { lead = '', verb = 'breaks' } = {},
 ): string {
   const how = disturbances.length === 0 ? 'as written' : `if ${describeDisturbances(run, disturbances)}`;
-  return capitalize(`${lead}${title === undefined ? '' : `in “${title}”, `}it breaks ${how}.`);
+  return capitalize(`${lead}${title === undefined ? '' : `in “${title}”, `}it ${verb} ${how}.`);
 }
 
 export function describeDisturbances(run: DesignRun, disturbances: readonly Disturbance[]): string {

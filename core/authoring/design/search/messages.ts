@@ -18,6 +18,8 @@ export function numberedMessages(): (sent: Pick<SendRecord, 'actor' | 'to'>) => 
   };
 }
 
+export const messageName = ({ who, other, nth }: NthMessage): string => `${who}>${other}:${nth}`;
+
 export function parseMessage(name: string): NthMessage {
   const [who = '', other = '', nth] = name.split(/[>:]/);
   return { who, other, nth: Number(nth) };

@@ -4,7 +4,7 @@ import { searchOf } from '../fixtures/search-of.ts';
 async function remarksOn(source: string): Promise<string[]> {
   const { summary, counterexample } = await searchOf(source, 20);
   expect(counterexample).toBeUndefined();
-  return summary.filter(({ topic }) => topic === 'reached').map(({ text }) => text);
+  return summary.filter(({ topic }) => topic === 'idleClaim' || topic === 'reached').map(({ text }) => text);
 }
 
 test('a claim whose fields never change was never at risk', async () => {

@@ -56,13 +56,19 @@ interface CaseReach {
   inspected: InspectedCase;
 }
 
-/** @returns a sentence or two for each remark. What any case has reached counts for all. */
-export function describeReach(subjects: readonly { reach: Reach }[], runs: number): string[] {
+/** A sentence or two for each remark. */
+interface ReachRemarks {
+  idleClaims: string[];
+  unrunCode: string[];
+}
+
+/** What any case has reached counts for all. */
+export function describeReach(subjects: readonly { reach: Reach }[], runs: number): ReachRemarks {
   const cases = subjects.flatMap(({ reach }) => {
     const inspected = reach.designCase.inspect();
     return inspected ? { reach, inspected } : [];
   });
-  if (cases.length < subjects.length) return [];
+  if (cases.length < subjects.length) return { idleClaims: [], unrunCode: [] };
   const remarks = cases.flatMap((each) => claimRemarks(each, runs));
   const isIdle = (text: string): boolean => remarks.every(({ claim, remark }) => claim.text !== text || remark);
   const idle = new Map(
@@ -71,7 +77,7 @@ export function describeReach(subjects: readonly { reach: Reach }[], runs: numbe
   const alarms = cases.flatMap(({ inspected }) =>
     inspected.claims.flatMap((claim) => claim?.fields.filter(({ isAlarm }) => isAlarm).map(({ name }) => name) ?? []),
   );
-  return [...[...idle.values()].slice(0, maxClaims), ...describeUnrun(cases[0]!.inspected, alarms)];
+  return { idleClaims: [...idle.values()].slice(0, maxClaims), unrunCode: describeUnrun(cases[0]!.inspected, alarms) };
 }
 
 function claimRemarks(each: CaseReach, runs: number): { claim: DesignClaim; remark: string | undefined }[] {

@@ -3,6 +3,7 @@ import { sum } from '../../../collections/sum.ts';
 import type { Disturbance } from '../../../machines/program/design-protocol.ts';
 import type { Assumptions } from '../../../machines/program/assumptions.ts';
 import { RaceSearch, type RaceCounts } from '../../../analysis/search/races/race-search.ts';
+import { unchanged, type Variation } from '../../../analysis/search/races/variation.ts';
 import type { Design, DesignRun } from '../design.ts';
 import { describeStated } from './assumptions-text.ts';
 import { CaseSubject } from './case-subject.ts';
@@ -52,6 +53,8 @@ export interface DesignCounterexample {
   run: DesignRun;
   /** Empty if the design fails as written. */
   disturbances: Disturbance[];
+  /** The same changes in the search's terms, for a replay. */
+  variation: Variation;
   /** Appending these to the design reproduces the run. */
   lines: string[];
   /** What the design's `assume` says, which this run is within. */
@@ -60,6 +63,7 @@ export interface DesignCounterexample {
 
 interface BrokenCase {
   caseIndex: number;
+  variation: Variation;
   broken: BrokenRun;
 }
 
@@ -114,12 +118,13 @@ class DesignSearchRound {
   *steps(): SearchSteps<BrokenCase | undefined> {
     for (const [caseIndex, { asWritten }] of this.#design.cases.entries()) {
       const broken = brokenAsWritten(asWritten);
-      if (broken) return { caseIndex, broken };
+      if (broken) return { caseIndex, variation: unchanged, broken };
     }
     for (const part of this.#search.steps()) yield this.#progress(part / (1 + outsideShare));
     const { found } = this.#search;
     if (!found) return yield* this.#searchOutside();
-    return { caseIndex: this.#subjects.indexOf(found.subject), broken: found.subject.reproduce(found.variation) };
+    const { subject, variation } = found;
+    return { caseIndex: this.#subjects.indexOf(subject), variation, broken: subject.reproduce(variation) };
   }
 
   /** @returns a counterexample only if it turns out to be within the assumptions. */
@@ -131,8 +136,10 @@ class DesignSearchRound {
     const { subject, variation } = search.found;
     const caseIndex = subjects.indexOf(subject);
     const broken = subject.reproduce(variation);
-    if (this.#subjects[caseIndex]!.allows(variation)) return { caseIndex, broken };
-    const heading = headingOf(subject.designCase, broken.run, broken.disturbances, 'outside these assumptions, ');
+    if (this.#subjects[caseIndex]!.allows(variation)) return { caseIndex, variation, broken };
+    const heading = headingOf(subject.designCase, broken.run, broken.disturbances, {
+      lead: 'outside these assumptions, ',
+    });
     this.#outside = { heading, lines: linesFor(broken) };
     return undefined;
   }
@@ -167,7 +174,10 @@ class DesignSearchRound {
   }
 }
 
-function counterexampleOf({ cases }: Design, { caseIndex, broken }: BrokenCase): DesignCounterexample {
+export function counterexampleOf(
+  { cases }: Design,
+  { caseIndex, variation, broken }: BrokenCase,
+): DesignCounterexample {
   const { run, disturbances, failure } = broken;
   const designCase = cases[caseIndex]!;
   const explained = withCause(designCase, run);
@@ -178,6 +188,7 @@ function counterexampleOf({ cases }: Design, { caseIndex, broken }: BrokenCase):
     notes: explained.cause.notes,
     run: explained,
     disturbances,
+    variation,
     lines: linesFor(broken),
     assumed: disturbances.length > 0 ? describeStated([designCase]) : [],
   };

@@ -13,7 +13,7 @@ import { linesFor, type UnjudgedReason } from './judge-run.ts';
 import { describeReach } from './reach.ts';
 
 export interface SummaryParagraph {
-  topic: 'result' | 'unjudged' | 'reached' | 'assumed' | 'outside' | 'tried';
+  topic: 'result' | 'unjudged' | 'idleClaim' | 'reached' | 'assumed' | 'outside' | 'tried';
   text: string;
   /** Code to show after the text. */
   lines?: string[];
@@ -68,10 +68,12 @@ export function summaryOf(search: QuietSearch): SummaryParagraph[] {
   const { subjects, count, outside } = search;
   const reasons = Object.keys(unjudgedTexts) as UnjudgedReason[];
   const stated = describeStated(subjects.map(({ designCase }) => designCase));
+  const { idleClaims, unrunCode } = describeReach(subjects, search.runs);
   return [
     { topic: 'result', text: describeResult(search) },
     ...reasons.flatMap((reason) => describeUnjudged(subjects, reason) ?? []),
-    ...describeReach(subjects, search.runs).map((text) => ({ topic: 'reached' as const, text })),
+    ...idleClaims.map((text) => ({ topic: 'idleClaim' as const, text })),
+    ...unrunCode.map((text) => ({ topic: 'reached' as const, text })),
     { topic: 'assumed', text: [...stated, describeImplied(subjects)].join(' ') },
     ...(outside ? [{ topic: 'outside' as const, text: outside.heading, lines: outside.lines }] : []),
     { topic: 'tried', text: describeTried(count) + describeGaps(count) },
