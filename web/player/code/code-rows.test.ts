@@ -16,6 +16,12 @@ test('an excerpt of any length has the line at fault, however much has changed e
     }
 });
 
+test('an excerpt of one row has the longest changed line', () => {
+  const after = ['try:', '  build(timeout=20)', '  save(a_long_and_unchanged_line)'];
+  const rows = wholeDiffOf(after.slice(2), after).map((line) => ({ line }));
+  expect(excerptOf(rows, 1)).toEqual([rows[1]]);
+});
+
 test('a closed fold takes over its lines’ marks, and an open one has lost no line', () => {
   const rows = rowsOf('abcd');
   for (const { line } of rows.slice(1, 3)) line.topic = 'half-open';

@@ -35,6 +35,7 @@ export function excerptOf(rows: readonly CodeRow[], count: number): readonly Cod
   if (rows.length <= count) return rows;
   // An excerpt follows the run only if nothing else holds it still.
   const fixed = rows.map(({ isKey, line }) => (isKey ? rows.length * 2 : Number(line.sign !== undefined)));
+  if (count === 1 && !rows.some(({ isKey }) => isKey) && fixed.some(Boolean)) return [longestChange(rows)];
   const weights = fixed.some(Boolean) ? fixed : rows.map(({ isRunning = false }) => Number(isRunning));
   // Among equals, it has its lines nearest to the middle.
   const placeWeight = (at: number): number => 1 - Math.abs(at - count / 2 + 0.25) / count ** 2;
@@ -43,4 +44,10 @@ export function excerptOf(rows: readonly CodeRow[], count: number): readonly Cod
   );
   const from = scores.indexOf(Math.max(...scores));
   return rows.slice(from, from + count);
+}
+
+/** A short line, such as `try:`, says little by itself. */
+function longestChange(rows: readonly CodeRow[]): CodeRow {
+  const lengthOf = ({ line }: CodeRow): number => (line.sign ? line.text.trim().length : 0);
+  return rows.reduce((longest, row) => (lengthOf(row) > lengthOf(longest) ? row : longest));
 }
