@@ -1,8 +1,8 @@
 import { expect, type Page, test } from 'playwright/test';
 import { stepOf } from '../../lessons/extras/path.ts';
 import { route } from '../../lessons/extras/route.ts';
-import { watchForTrouble } from './page.ts';
-import { atRest, beatLinks, mainButton, openBeat } from './story-page.ts';
+import { useOurFonts, watchForTrouble } from './page.ts';
+import { atRest, beatLinks, mainButton, openBeat, playBeat } from './story-page.ts';
 import { violations } from './violations.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -70,6 +70,40 @@ test('an ending offers the skipped beats, which lead back to it and count only o
   await page.goto('');
   await expect(seen(7)).toBeAttached();
 });
+
+test('the route plays an exercise, and a reader who was once led past it stays finished', async ({ page }) => {
+  await openBeat(page, 'did-it-happen.html?course=essentials#11');
+  await beatLinks(page).filter({ hasText: 'Code it' }).click();
+  await expect(page.getByRole('textbox')).toBeVisible();
+  await mainButton(page).click();
+  await expect(currentStep(page)).toHaveText('Attack it');
+  for (const { id } of route.stops)
+    await openBeat(page, `${id}.html?course=essentials#${id.startsWith('how-') ? 'end' : 99}`);
+  // What 0.7.0 stored at that story's end.
+  await page.evaluate(() => localStorage.setItem('zootrope:skipped:did-it-happen', '1 14'));
+  await page.goto('course.html#essentials');
+  await expect(page.getByText('You’ve finished this course.')).toBeVisible();
+  await page.goto('');
+  await expect(link(page, 'Continue')).toHaveAttribute('href', './rules-essentials.html');
+});
+
+for (const [story, beat] of [
+  ['how-sessions-work', 'expiry'],
+  ['how-locks-work', 'lock'],
+  ['how-retries-work', 'backoff'],
+  ['how-breakers-work', 'trial'],
+  ['retry-storm', '6'],
+  ['did-it-happen', '16'],
+])
+  test(`on a phone, ${story}#${beat} ends with its words and its changed line in view`, async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    await openBeat(page, `${story}.html?course=essentials#${beat}`);
+    await useOurFonts(page);
+    await playBeat(page);
+    const words = page.locator('main .words');
+    for (const part of ['h2:not(.unseen)', '.verdict', '[data-sign]'])
+      await expect(words.locator(part).first()).toBeInViewport({ ratio: 0.99 });
+  });
 
 test('a link into a skipped beat opens it in its place, and “Continue” stays on the route', async ({ page }) => {
   await openBeat(page, 'two-holders.html?course=essentials#1');

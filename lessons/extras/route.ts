@@ -18,8 +18,8 @@ const stops: readonly RouteStop[] = [
   { id: 'two-holders', skips: ['1', '14'] },
   { id: 'how-retries-work', skips: ['limits'] },
   { id: 'retry-storm', skips: ['5', '17'] },
-  // The primer's first beat answers this lesson's guess.
-  { id: 'did-it-happen', skips: ['1', '14'] },
+  // The primer's first beat answers this lesson's guess. Its exercise is the one that the route plays.
+  { id: 'did-it-happen', skips: ['1'] },
   // `half-broken` would give away how to break the next lesson's fix.
   { id: 'how-breakers-work', skips: ['half-broken', 'play'] },
   { id: 'circuit-breaker', skips: ['9', '14', '15'] },

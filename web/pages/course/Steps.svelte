@@ -1,7 +1,7 @@
 <!-- A course's steps and the reader's progress. Printed, it is a handout with every URL. -->
 <script lang="ts">
   import { route } from '../../../lessons/extras/route.ts';
-  import { writeStored, readStored, seenIn } from '../../storage/storage.ts';
+  import { writeStored, reachedIn, readStored, seenIn } from '../../storage/storage.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import Thumbnail from '../../site/Thumbnail.svelte';
   import { formatCourse, skipsIn, stepLink, type Course } from './course.ts';
@@ -23,7 +23,7 @@
       const card = cardForStep(step.to, cards);
       const seen = card ? playedBeatsSeen(card) : [];
       // A page or a link has no beats: it counts as done once it has been opened from here.
-      const isDone = seen.length > 0 ? !seen.includes(false) : readStored(`opened:${step.to}`) !== null;
+      const isDone = card && seen.length > 0 ? isFinished(card, seen) : readStored(`opened:${step.to}`) !== null;
       return { step, card, seen, isDone, href: stepLink(step, course) };
     });
   }
@@ -32,6 +32,11 @@
   function playedBeatsSeen({ id, beats }: CourseCard): boolean[] {
     const skips = skipsIn(course, id);
     return seenIn(id, beats).filter((_, at) => !skips.includes(String(beats[at]![0])));
+  }
+
+  /** A story's end finishes a stop of the route, which may since have gained a beat that the reader was led past. */
+  function isFinished({ id, beats }: CourseCard, seen: readonly boolean[]): boolean {
+    return course.isRoute ? reachedIn(id, beats) === beats.length : !seen.includes(false);
   }
 
   const ready = $derived(readyCourseIn(course));
