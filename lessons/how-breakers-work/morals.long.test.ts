@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
+import { breakerCorrected } from '../../core/machines/breaker/rules.ts';
+import { changeInput, replayChanged } from '../kit/fixtures/changed-beat.ts';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/source/open/beat-play.ts';
+import { threadedApp } from './cast.ts';
 import primer from './primer.ts';
 
 /** @returns fifty plays, each with its own seed and timing, that have met all goals. */
@@ -40,6 +43,37 @@ test('it closes within 10 s of the healing, and refuses calls until then', () =>
     expect(play.number('healedMs')).toBeLessThan(10_000);
     expect(play.number('refused')).toBeGreaterThan(1);
   }
+});
+
+test('the same healing goes unnoticed by a breaker that never risks a trial', () => {
+  for (const play of fiftyPlays('recover')) {
+    const untried = replayChanged(play, (_, knobs) => threadedApp(knobs, Infinity));
+    untried.seek(untried.nowMs + 20_000);
+    expect([play.holds('closed'), untried.holds('open')]).toEqual([true, true]);
+  }
+});
+
+test('while it waits for a hung service, a trial takes one thread, and no breaker takes all twelve', () => {
+  const play = afterPresses('play', ['hung', 12_000]);
+  const busy = Array.from({ length: 120 }, () => {
+    play.seek(play.nowMs + 250);
+    return Number(play.number('busy'));
+  });
+  expect(Math.max(...busy)).toBe(1);
+  expect(replayChanged(play, (_, knobs) => threadedApp(knobs)).number('busy')).toBe(12);
+});
+
+test('a breaker that watches the rate opens when every other call fails', () => {
+  const play = afterPresses('half-broken', ['half', 12_000]);
+  const byRate = changeInput(/^app\/breaker$/, { rules: breakerCorrected({ failureShare: 40, slowMs: 5000 }) });
+  expect(play.number('refused')).toBe(0);
+  expect(replayChanged(play, byRate).number('refused')).toBeGreaterThan(0);
+});
+
+test('the same slow service trips it if the timeout is 3 s', () => {
+  const play = afterPresses('play', ['slow', 8000]);
+  const impatient = replayChanged(play, changeInput(/^app\/timeout/, { totalMs: 3000 }));
+  expect([play.holds('closed'), impatient.holds('open')]).toEqual([true, true]);
 });
 
 test('a count in a row misses every other call failing, and trips if half fail at random', () => {

@@ -5,6 +5,7 @@ import { planStage } from '../../core/pictures/frame/stage/plan.ts';
 import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { streams } from '../../core/simulator/sim/server/streams.ts';
 import { choose } from '../kit/choose.ts';
+import { changeInput, changeSession, replayChanged, withChangedBeat } from '../kit/fixtures/changed-beat.ts';
 import { beatsOf, openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/source/open/beat-play.ts';
 import { playAtRandom } from '../kit/source/open/show-me.ts';
@@ -81,6 +82,55 @@ describe('in fifty timings and seeds', () => {
     for (const play of plays) playAtRandom(play, 60_000, streams(play.seed)('reader'));
     expect(plays.filter((play) => play.holds('lost'))).toEqual([]);
     expect(plays.filter((play) => Number(play.number('lines')) > 2).length).toBeGreaterThan(25);
+  });
+});
+
+describe('without its cause, in fifty timings and seeds', () => {
+  test('no line is lost if Bo copies the report after Ana has saved', () => {
+    for (const seed of seeds) {
+      const play = openBeat(primer, 'two-workers', { seed, isDrawn: false });
+      for (const control of ['ana', 'bo']) {
+        play.press({ control });
+        play.seek(play.nowMs + 4000 + seed * 20);
+      }
+      expect([play.number('saves'), play.number('lines')]).toEqual([2, 2]);
+    }
+  });
+
+  test.each([
+    ['dead-holder', 'a dead holder keeps the lock', ''],
+    ['frozen-holder', 'a frozen holder keeps the lock, and erases nothing', 'Ana'],
+  ])('%s: if her session doesn’t run out, %s', (beat, _moral, writers) => {
+    for (const seed of seeds) {
+      const play = replayChanged(playBeat(primer, beat, seed), changeSession(60_000));
+      expect([play.holds('movedOn'), play.holds('lost'), play.number('order')]).toEqual([false, false, writers]);
+    }
+  });
+
+  test('the presses that the report refuses erase a line if it checks no versions', () => {
+    for (const seed of seeds) {
+      const play = playBeat(primer, 'free-play', seed);
+      const unchecked = replayChanged(play, changeInput(/^report$/, { checksVersions: false }));
+      expect([play.holds('refused'), play.holds('lost'), unchecked.holds('lost')]).toEqual([true, false, true]);
+    }
+  });
+
+  test('the check alone makes a conflict harmless, and the lock prevents that conflict', () => {
+    const checks = changeInput(/^report$/, { checksVersions: true });
+    for (const seed of seeds) {
+      const outcomes = ['two-workers', 'lock'].map((beat) => {
+        const play = openBeat(withChangedBeat(primer, beat, checks), beat, { seed, isDrawn: false });
+        play.press({ control: 'ana' });
+        play.seek(play.nowMs + seed * 40);
+        play.press({ control: 'bo' });
+        play.seek(play.nowMs + 20_000);
+        return [play.holds('refused'), play.holds('lost')];
+      });
+      expect(outcomes).toEqual([
+        [true, false],
+        [false, false],
+      ]);
+    }
   });
 });
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { changeInput, replayChanged, withChangedBeat } from '../kit/fixtures/changed-beat.ts';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/source/open/beat-play.ts';
-import type { Primer } from '../kit/source/open/primer.ts';
-import { doubling, jittered, retrying, type Retrying } from './cast.ts';
+import { doubling, fixed, jittered, retrying, type Retrying, tenthOfCalls } from './cast.ts';
 import primer from './primer.ts';
 
 const seeds = Array.from({ length: 50 }, (_, index) => index + 1);
@@ -39,6 +39,33 @@ test('with fixed waits, most clients are still retrying 15 s after an outage', (
   expect(seeds.filter((seed) => Number(afterOutage('storm', seed).number('retrying')) <= 25)).toEqual([]);
 });
 
+const withoutRetries = changeInput(/\/retry$/, { totalCalls: 1 });
+
+test('without retries, the short outage is an error', () => {
+  for (const seed of seeds) {
+    const play = playBeat(primer, 'retry', seed);
+    expect([play.number('gaveUp'), replayChanged(play, withoutRetries).number('gaveUp')]).toEqual([0, 1]);
+  }
+});
+
+test.each(['storm', 'limits'])('%s: without retries, no call fails once the outage is over', (beat) => {
+  for (const seed of seeds.slice(0, 10)) {
+    const play = replayChanged(afterOutage(beat, seed, 5000), withoutRetries);
+    const errors = play.number('gaveUp');
+    play.seek(play.nowMs + 10_000);
+    expect(errors).toBeGreaterThan(30);
+    expect(play.number('gaveUp'), `seed ${seed}`).toBe(errors);
+  }
+});
+
+test('the storm ends if the queue is too short for calls to time out in it', () => {
+  for (const seed of seeds.slice(0, 10)) {
+    const play = afterOutage('storm', seed);
+    const short = replayChanged(play, changeInput(/^service\/queue$/, { waitingRoom: 5 }));
+    expect([play.holds('stuck'), short.holds('stuck')], `seed ${seed}`).toEqual([true, false]);
+  }
+});
+
 test('backoff recovers within 20 s from an outage that leaves fixed waits stuck', () => {
   for (const seed of seeds) {
     const play = afterOutage('backoff', seed);
@@ -65,14 +92,27 @@ test('a budget recovers at full traffic from an outage that leaves the same clie
   }
 });
 
+test('with a budget, more calls have given up before the outage ends, but a rare failure is retried', () => {
+  for (const seed of seeds.slice(0, 10)) {
+    const play = openBeat(primer, 'budget', { seed, isDrawn: false });
+    expect(play.number('gaveUp'), `seed ${seed}`).toBeGreaterThan(Number(play.ghost!.number('gaveUp')));
+    const budgeted = replayChanged(playBeat(primer, 'retry', seed), (_, knobs) =>
+      retrying(
+        { clients: 1, tries: 5, backoff: fixed, timeoutMs: 3000, budget: tenthOfCalls, workers: 1, queue: 1 },
+        knobs,
+      ),
+    );
+    expect([budgeted.holds('answered'), budgeted.number('gaveUp')], `seed ${seed}`).toEqual([true, 0]);
+  }
+});
+
 test('after three waves, twenty clients sleep beside an idle service', () => {
   for (const seed of seeds) expect(playBeat(primer, 'waves', seed).number('retrying')).toBe(20);
 });
 
 function burstCost(seed: number, backoff: Retrying['backoff'], queue: number) {
   const scenario = () => retrying({ clients: 50, tries: 100, timeoutMs: 3000, workers: 5, backoff, queue }, {});
-  const changed: Primer = { ...primer, beats: { ...primer.beats, waves: { ...primer.beats['waves']!, scenario } } };
-  const play = openBeat(changed, 'waves', { seed, isDrawn: false });
+  const play = openBeat(withChangedBeat(primer, 'waves', scenario), 'waves', { seed, isDrawn: false });
   play.press({ control: 'all' });
   play.seek(200_000);
   return { tookMs: Number(play.number('tookMs')), calls: Number(play.number('calls')) };

@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { submit } from '../../core/machines/session/events.ts';
+import { createEmpty } from '../../core/machines/session/replies.ts';
 import { boxesOfKind, isAlive } from '../../core/pictures/frame/stage/scene.ts';
 import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
+import { changeSession, replayChanged, withChangedBeat } from '../kit/fixtures/changed-beat.ts';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/source/open/beat-play.ts';
+import { oneClient } from './cast.ts';
 import primer from './primer.ts';
 
 const seeds = Array.from({ length: 50 }, (_, index) => index + 1);
@@ -73,6 +77,37 @@ describe('in fifty timings and seeds', () => {
     ['free-play', 'restart', 1000, true],
   ])('%s: after a %s of %i ms, “the note is back” is %s', (beat, control, forMs, isBack) => {
     for (const seed of seeds) expect(hasNote(pressed(beat, seed, control, forMs, 20_000))).toBe(isBack);
+  });
+});
+
+describe('without its cause, in fifty timings and seeds', () => {
+  test.each(['ephemeral', 'expiry', 'frozen'])(
+    '%s: the session survives if the server counts down from 60 s',
+    (beat) => {
+      for (const seed of seeds) {
+        const play = playBeat(primer, beat, seed);
+        expect([play.holds('expired'), replayChanged(play, changeSession(60_000)).holds('expired')]).toEqual([
+          true,
+          false,
+        ]);
+      }
+    },
+  );
+
+  test('an ordinary znode outlives the session that made it', () => {
+    const create = { atMs: 0, to: 'ana/session', event: { ...submit('note', createEmpty('/ana', 'persistent')) } };
+    const ordinary = withChangedBeat(primer, 'ephemeral', () => ({ ...oneClient('never'), script: [create] }));
+    for (const seed of seeds) {
+      const play = playBeat(ordinary, 'ephemeral', seed, { isDrawn: true });
+      expect([play.holds('expired'), hasNote(play)]).toEqual([true, true]);
+    }
+  });
+
+  test('a client that can be reached hears of the expiry, and one that is cut off doesn’t', () => {
+    for (const seed of seeds) {
+      const [cut, mended] = [[30_000], [15_000, 15_000]].map((waitsMs) => pressed('expiry', seed, 'cut', ...waitsMs));
+      expect([cut!.holds('expired'), cut!.holds('told'), mended!.holds('told')]).toEqual([true, false, true]);
+    }
   });
 });
 
