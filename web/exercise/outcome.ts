@@ -44,8 +44,16 @@ export function preparedSources({ start, edits }: ExerciseTask): ProgramSource[]
   return [start, ...edits.map(({ source }) => ({ ...start, ...source }))];
 }
 
-/** @returns for each line of the text, whether the starting code lacks it. */
+/** @returns for each line of the text, whether the starting code lacks it, or it follows such a line and is a further copy. */
 export function editedLines(text: string, start: string): boolean[] {
   const startLines = start.split('\n').map((line) => line.trim());
-  return text.split('\n').map((line) => line.trim() !== '' && !startLines.includes(line.trim()));
+  const lines = text.split('\n').map((line) => line.trim());
+  const countIn = (all: readonly string[], line: string): number => all.filter((each) => each === line).length;
+  const edited: boolean[] = [];
+  for (const line of lines) {
+    const isNew =
+      !startLines.includes(line) || (edited.at(-1) === true && countIn(lines, line) > countIn(startLines, line));
+    edited.push(line !== '' && isNew);
+  }
+  return edited;
 }

@@ -6,6 +6,7 @@ import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { designSequence } from '../../authoring/design/diagram/design-sequence.ts';
 import { designOf } from '../../authoring/design/fixtures/design-of.ts';
 import { searchOf } from '../../authoring/design/fixtures/search-of.ts';
+import { keepCounterexample, replayCounterexample } from '../../authoring/design/search/replay.ts';
 import { renderSequence } from './render-sequence.ts';
 
 const docs = join(import.meta.dirname, '../../../docs');
@@ -37,6 +38,12 @@ test.each(sampleOf(files, 3))('%s passes as written, breaks as drawn, and surviv
   await expect(renderSequence(designSequence([run], heading), 'svg', {})).toMatchFileSnapshot(join(docs, picture));
 
   const [, diff] = /```diff\n(.*?)\n```/s.exec(section)!;
+  const kept = keepCounterexample(await designOf(source), broken.counterexample!);
+  const replayed = async (code: string) => replayCounterexample(await designOf(code), kept)?.outcome;
+  expect([await replayed(`// Fixed\n${source}`), await replayed(patched(source, diff!))]).toEqual([
+    'breaks',
+    'survives',
+  ]);
   // Limitation: whole searches take over a minute together, so each stops soon after it has passed the original bug.
   const fixed = await searchOf(patched(source, diff!), broken.runs + 200);
   expect(fixed.counterexample?.heading).toBeUndefined();

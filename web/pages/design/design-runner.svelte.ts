@@ -58,9 +58,10 @@ export class DesignRunner {
     return this.replay?.outcome === 'breaks' ? this.replay.found : undefined;
   }
 
-  /** Includes the pauses before an automatic search. */
+  /** From the pause before an automatic search until something is found. */
   get isSearching(): boolean {
-    return this.search ? this.search.state === 'running' : this.#needsSearch();
+    const { search } = this;
+    return search ? search.state === 'running' && !search.report?.found : this.#needsSearch();
   }
 
   /**
