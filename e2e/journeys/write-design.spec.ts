@@ -258,7 +258,7 @@ test.describe('once a design has been broken', () => {
 
     await page.reload();
     hasBeenGreen = await watchForGreen(page);
-    await expect(heading(page)).toHaveText('It breaks.');
+    await expect(heading(page)).toHaveText('It still breaks.');
     await replace(page, 'claim.always', '// claim.always');
     await expect(verdict(page)).toContainText(
       /No counterexample found.*The claim that the last counterexample broke is gone/s,

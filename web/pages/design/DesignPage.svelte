@@ -43,7 +43,7 @@
 
   $effect(() => {
     void edition;
-    untrack(() => runner.clear(design.wasBroken ? code : undefined));
+    untrack(() => runner.clear(design.counterexample));
     $effect(() => {
       const typed = code;
       untrack(() => runner.draw(typed));
@@ -56,7 +56,8 @@
   });
 
   $effect(() => {
-    if (runner.brokenCode !== undefined) untrack(() => design.noteBroken());
+    const { last } = runner;
+    if (last) untrack(() => design.keep(last));
   });
 
   // On a phone, the result begins below the editor. A search that an edit has started must not scroll that edit away.

@@ -1,3 +1,4 @@
+import type { KeptCounterexample } from '../../../core/authoring/design/search/replay.ts';
 import type { DesignSearchOptions } from '../../../core/authoring/design/search/search-design.ts';
 import { askSandbox, StuckError } from '../../sandbox/ask-sandbox.ts';
 import { failureMessage } from '../../worker.ts';
@@ -43,10 +44,11 @@ export class DesignRunner {
   /** The code has changed since those three. */
   isPending = $state(true);
   search = $state.raw<PageSearch>();
-  /** The version that a search broke first. */
+  /** The last counterexample of this design, in any version. */
+  last = $state.raw<KeptCounterexample>();
+  /** The first version that has been broken since the page opened it. */
   brokenCode = $state<string>();
   #code = '';
-  #last: FoundReply | undefined;
   #latest: DesignJob | undefined;
   #running: { abort: () => void; ended: Promise<void> } | undefined;
   #pause: ReturnType<typeof setTimeout> | undefined;
@@ -67,16 +69,16 @@ export class DesignRunner {
   /**
    * For another design, of which the last picture and counterexample say nothing.
    *
-   * @param brokenCode its code, if a search had broken it before the page was reloaded.
+   * @param last its own last counterexample, from before a reload.
    */
-  clear(brokenCode: string | undefined): void {
+  clear(last: KeptCounterexample | undefined): void {
     this.stopSearch();
     this.search = undefined;
     this.written = undefined;
     this.mistake = undefined;
     this.replay = undefined;
-    this.#last = undefined;
-    this.brokenCode = brokenCode;
+    this.last = last;
+    this.brokenCode = undefined;
   }
 
   draw(code: string): void {
@@ -118,7 +120,7 @@ export class DesignRunner {
 
   #needsSearch(): boolean {
     const passes = !this.mistake && this.written?.findings.every(({ kind }) => kind === 'untested') === true;
-    return this.brokenCode !== undefined && passes && !this.found;
+    return this.last !== undefined && passes && !this.found;
   }
 
   async #judge(): Promise<void> {
@@ -134,9 +136,7 @@ export class DesignRunner {
 
   /** @returns whether it is still the latest job when it ends. */
   async #run(is: DesignJob['is'], options?: DesignSearchOptions): Promise<boolean> {
-    // With the counterexample's lines in the code, a replay would inject its faults twice.
-    const isInCode = this.#last?.lines.every((line) => this.#code.includes(line));
-    const job = (this.#latest = { is, code: this.#code, options, last: isInCode ? undefined : this.#last?.kept });
+    const job = (this.#latest = { is, code: this.#code, options, last: this.last });
     const grace = this.#running && setTimeout(this.#running.abort, graceMs);
     await this.#running?.ended;
     clearTimeout(grace);
@@ -173,7 +173,7 @@ export class DesignRunner {
     else if (this.search) this.search = { ...this.search, mistake: reply };
     else this.mistake = reply;
     if (!this.found) return;
-    this.#last = this.found;
+    this.last = this.found.kept;
     this.brokenCode ??= job.code;
   }
 }

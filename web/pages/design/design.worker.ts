@@ -2,6 +2,7 @@
 import guest from 'virtual:design-guest';
 import { loadDesign } from '../../../core/authoring/design/load-design.ts';
 import { replayCounterexample } from '../../../core/authoring/design/search/replay.ts';
+import { searchAfterEdit } from '../../../core/authoring/design/search/search-after-edit.ts';
 import { searchDesign } from '../../../core/authoring/design/search/search-design.ts';
 import { designJavaScript } from '../../../core/authoring/sandbox/design-javascript.ts';
 import { ProgramError } from '../../../core/authoring/sandbox/program-error.ts';
@@ -27,15 +28,17 @@ const compiled = compileQuickJs();
 const open = async (): Promise<Sandbox> => openSandbox({ wasmModule: await compiled, guest }, 'design');
 let spare: Promise<Sandbox> | undefined;
 
-function draw(design: Design, last: DesignJob['last']): WrittenReply {
+function draw(design: Design, { code, last }: DesignJob): WrittenReply {
   // This comes first, since a replay that exceeds a limit leaves the sandbox unusable.
   const written = writtenReply(design);
-  const replay = last && replayCounterexample(design, last);
+  // With the counterexample's lines in the code, a replay would inject its faults twice.
+  if (!last || last.lines.every((line) => code.includes(line))) return written;
+  const replay = replayCounterexample(design, last);
   return { ...written, replay: replay && replayReply(design, replay) };
 }
 
-function search(design: Design, options: DesignJob['options'], reply: (reply: DesignReply) => void): void {
-  const steps = searchDesign(design, options);
+function search(design: Design, { options, last }: DesignJob, reply: (reply: DesignReply) => void): void {
+  const steps = last ? searchAfterEdit(design, last, options) : searchDesign(design, options);
   let reportedMs = -Infinity;
   let step = steps.next();
   for (; !step.done; step = steps.next()) {
@@ -46,7 +49,8 @@ function search(design: Design, options: DesignJob['options'], reply: (reply: De
   reply(searchReply(design, step.value));
 }
 
-onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, options, last, trace }, reply) => {
+onJob<DesignJob, DesignReply | RealReply>(async (job, reply) => {
+  const { is, code, trace } = job;
   const opening = spare ?? open();
   spare = undefined;
   const sandbox = await opening;
@@ -58,8 +62,8 @@ onJob<DesignJob, DesignReply | RealReply>(async ({ is, code, options, last, trac
     if (real) {
       const load: LoadDesign = async (release) => loadDesign(release ? await open() : sandbox, javascript, release);
       reply(await real.realReply(load, trace));
-    } else if (is === 'draw') reply(draw(loadDesign(sandbox, javascript), last));
-    else search(loadDesign(sandbox, javascript), options, reply);
+    } else if (is === 'draw') reply(draw(loadDesign(sandbox, javascript), job));
+    else search(loadDesign(sandbox, javascript), job, reply);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     reply({ is: 'mistake', message: error.message, line: error.line });

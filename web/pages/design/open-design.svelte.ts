@@ -1,3 +1,4 @@
+import type { KeptCounterexample } from '../../../core/authoring/design/search/replay.ts';
 import { designIn } from '../../address/design-link.ts';
 import { type DesignDraft, hasUnsavedDrafts, listDrafts, readDraft, saveDraft } from './drafts.ts';
 import { examples } from './examples.ts';
@@ -8,8 +9,8 @@ export interface DesignChoice {
   draft?: string | undefined;
 }
 
-/** An entry of the browser's history. */
-type DesignVisit = DesignChoice & { wasBroken?: boolean };
+/** An entry of the browser's history. It can outlive a release, so rename `counterexample` if its shape changes. */
+type DesignVisit = DesignChoice & { counterexample?: KeptCounterexample | undefined };
 
 /** The code in the editor. Examples and links never overwrite anything: the first edit turns them into a new draft. */
 export class OpenDesign {
@@ -20,8 +21,8 @@ export class OpenDesign {
   edition = $state(0);
   linkProblem = $state('');
   isUnsaved = $state(false);
-  /** A search has broken this design, or an earlier version of it. It survives a reload. */
-  wasBroken = false;
+  /** The last one that broke this design, or an earlier version of it. It survives a reload. */
+  counterexample: KeptCounterexample | undefined;
   #draft: DesignDraft | undefined;
 
   edit(code: string): void {
@@ -34,8 +35,8 @@ export class OpenDesign {
     this.#saveVisit(addressOf(this.choice));
   }
 
-  noteBroken(): void {
-    this.wasBroken = true;
+  keep(counterexample: KeptCounterexample): void {
+    this.counterexample = counterexample;
     this.#saveVisit();
   }
 
@@ -53,14 +54,14 @@ export class OpenDesign {
     if (example !== undefined && !examples.has(example))
       this.linkProblem = 'This link’s example doesn’t exist. Choose one from the list.';
     const visit = (history.state as DesignVisit | null) ?? {};
-    this.wasBroken = visit.wasBroken === true;
+    this.counterexample = visit.counterexample;
     if (linked && 'code' in linked) this.#show(linked.code, {});
     else this.#open(example === undefined ? visit : { example });
     this.#saveVisit();
   }
 
   #saveVisit(address?: string): void {
-    history.replaceState({ ...this.choice, wasBroken: this.wasBroken } satisfies DesignVisit, '', address);
+    history.replaceState({ ...this.choice, counterexample: this.counterexample } satisfies DesignVisit, '', address);
   }
 
   /** Falls back on the latest draft, and then on the first example. */

@@ -22,7 +22,7 @@ export interface DesignJob {
   is: 'draw' | 'search';
   code: string;
   options?: DesignSearchOptions | undefined;
-  /** The last counterexample, which is replayed when the code is drawn. */
+  /** The last counterexample, which a drawing replays, and a search varies first. */
   last?: KeptCounterexample | undefined;
   /** A real run of that code, which is drawn too. */
   trace?: Trace;

@@ -13,7 +13,7 @@ import { assumedScope } from './scope.ts';
 import { counterexampleOf, type DesignCounterexample } from './search-design.ts';
 
 /** Plain data, which outlives the sandbox of the design that it broke. */
-export interface KeptCounterexample extends Pick<DesignCounterexample, 'caseIndex' | 'variation'> {
+export interface KeptCounterexample extends Pick<DesignCounterexample, 'caseIndex' | 'variation' | 'lines'> {
   /** Of the version that it broke. */
   plan: DesignPlan;
   /** The text of the claim that it broke, if it broke one. */
@@ -36,10 +36,10 @@ export type Replay =
   | { outcome: ReplayObstacle };
 
 export function keepCounterexample(design: Design, counterexample: DesignCounterexample): KeptCounterexample {
-  const { caseIndex, variation, kind, line } = counterexample;
+  const { caseIndex, variation, lines, kind, line } = counterexample;
   const { plan } = design.cases[caseIndex]!;
   const claim = kind === 'claim' ? plan.claims.find((each) => each.line === line)?.text : undefined;
-  return { caseIndex, variation, plan, claim };
+  return { caseIndex, variation, lines, plan, claim };
 }
 
 /**
@@ -57,16 +57,31 @@ export function replayCounterexample(design: Design, kept: KeptCounterexample): 
   }
 }
 
-function replayIn(design: Design, kept: KeptCounterexample): Replay {
+/** A counterexample's changes, in the terms of a later version that allows them. */
+interface PlacedCounterexample {
+  caseIndex: number;
+  variation: Variation;
+  subject: CaseSubject;
+}
+
+export function placeCounterexample(design: Design, kept: KeptCounterexample): PlacedCounterexample | ReplayObstacle {
   const named = design.cases.findIndex(({ title }) => title === kept.plan.cases[kept.caseIndex]);
   const caseIndex = named < 0 ? kept.caseIndex : named;
   const designCase = design.cases[caseIndex];
   const variation = designCase && translate(kept, designCase.plan);
-  if (!variation) return { outcome: 'inapplicable' };
-  const { assumed, claims } = designCase.plan;
+  if (!variation) return 'inapplicable';
+  const { assumed } = designCase.plan;
   const subject = new CaseSubject(designCase, assumedScope(assumed), new KnownHarms());
-  if (!subject.allows(variation)) return { outcome: assumed ? 'assumedAway' : 'inapplicable' };
+  if (subject.allows(variation)) return { caseIndex, variation, subject };
+  return assumed ? 'assumedAway' : 'inapplicable';
+}
 
+function replayIn(design: Design, kept: KeptCounterexample): Replay {
+  const placed = placeCounterexample(design, kept);
+  if (typeof placed === 'string') return { outcome: placed };
+  const { caseIndex, variation, subject } = placed;
+  const { designCase } = subject;
+  const { claims } = designCase.plan;
   const { played, judgement } = subject.replay(variation);
   if (!hitsItsMessages(played)) return { outcome: 'inapplicable' };
   if (typeof judgement === 'object') {
