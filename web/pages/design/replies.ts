@@ -11,7 +11,7 @@ import type {
 import {
   type KeptCounterexample,
   keepCounterexample,
-  type Replay,
+  type CounterexampleReplay,
   type ReplayObstacle,
 } from '../../../core/authoring/design/search/replay.ts';
 import { excerptAtRow } from '../../../core/pictures/frame/sequence/excerpt.ts';
@@ -83,7 +83,7 @@ export function searchReply(design: Design, search: DesignSearch): SearchReply {
   return { is: 'search', runs, part, unjudged, summary, isCutShort, found };
 }
 
-export function replayReply(design: Design, replay: Replay): ReplayReply {
+export function replayReply(design: Design, replay: CounterexampleReplay): ReplayReply {
   if (replay.outcome === 'breaks') return { outcome: 'breaks', found: foundReply(design, replay.counterexample) };
   return replay.outcome === 'survives' ? { outcome: 'survives', drawn: drawnRun(design, replay) } : replay;
 }

@@ -30,7 +30,7 @@ export type ReplayObstacle =
   | 'unclaimed'
   | 'unjudged';
 
-export type Replay =
+export type CounterexampleReplay =
   | { outcome: 'breaks'; counterexample: DesignCounterexample }
   | ({ outcome: 'survives' } & Pick<DesignCounterexample, 'caseIndex' | 'run' | 'heading'>)
   | { outcome: ReplayObstacle };
@@ -47,7 +47,7 @@ export function keepCounterexample(design: Design, counterexample: DesignCounter
  *
  * @returns undefined if the design fails as written.
  */
-export function replayCounterexample(design: Design, kept: KeptCounterexample): Replay | undefined {
+export function replayCounterexample(design: Design, kept: KeptCounterexample): CounterexampleReplay | undefined {
   if (design.cases.some(({ asWritten }) => brokenAsWritten(asWritten))) return undefined;
   try {
     return replayIn(design, kept);
@@ -76,7 +76,7 @@ export function placeCounterexample(design: Design, kept: KeptCounterexample): P
   return assumed ? 'assumedAway' : 'inapplicable';
 }
 
-function replayIn(design: Design, kept: KeptCounterexample): Replay {
+function replayIn(design: Design, kept: KeptCounterexample): CounterexampleReplay {
   const placed = placeCounterexample(design, kept);
   if (typeof placed === 'string') return { outcome: placed };
   const { caseIndex, variation, subject } = placed;
