@@ -17,7 +17,8 @@ export function parsePick(script: BeatScript, query: string): ReaderPick | undef
   const parameters = new URLSearchParams(query);
   const number = (name: string): number => Number(parameters.get(name) || NaN);
   const pick: ReaderPick = {};
-  if (parameters.has('option')) pick.option = parameters.get('option')!;
+  const option = parameters.get('option');
+  if (option !== null) pick.option = script.options.find(({ was }) => was === option)?.id ?? option;
   if (parameters.has('value')) pick.value = number('value');
   if (parameters.has('from') || parameters.has('for')) pick.timing = { fromMs: number('from'), forMs: number('for') };
   const hasOption = pick.option === undefined || script.options.some(({ id }) => id === pick.option);

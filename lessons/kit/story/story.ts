@@ -144,6 +144,8 @@ export interface BeatScript extends StoryRun {
 /** A press, or a remedy. */
 export interface StoryOption extends StoryRun {
   id: string;
+  /** The remedy that it replaced, which links may still name. */
+  was?: string;
   label: string;
   /** The box that a press acts on. A remedy has none. */
   box?: string;

@@ -90,12 +90,12 @@ function controlsOf(lesson: string, beat: BeatText): string[] {
   return [...under(beat.id), ...inherited];
 }
 
-/** A press is stored by its label, and a remedy by its variant. A question's link stores neither. */
+/** A press is stored by its label, and a remedy by its variant, or by the one that it replaced. A question's link stores neither. */
 function optionsOf({ kind, settings, items }: BeatText): string[] {
   if (kind === 'remedies')
     return items
       .filter(({ key }) => !scriptItemIn(key, '') && !key.endsWith('/note'))
-      .map(({ key }) => key.split(' ')[0]!);
+      .flatMap(({ key }) => [key.split(' ')[0]!, ...(/(?<= \{#)[^}]+/.exec(key) ?? [])]);
   return settings.filter(({ key }) => key === 'press' && kind !== 'ask').map(({ text }) => text.replace(/ ✓$/, ''));
 }
 
