@@ -2,24 +2,13 @@ import { errorIn, isSuccess } from '../../../analysis/facts/calls.ts';
 import type { Step } from '../../../analysis/facts/steps.ts';
 import type { StageCache } from '../../frame/stage/parts/cache-data.ts';
 import type { StagePart } from '../../frame/stage/stage.ts';
-import {
-  cacheAsWritten,
-  type CacheRules,
-  isTooSlow,
-  type Latencies,
-  withLatency,
-} from '../../../machines/cache/rules.ts';
+import type { CacheInput } from '../../../machines/cache/cache.ts';
+import { cacheAsWritten, isTooSlow, type Latencies, withLatency } from '../../../machines/cache/rules.ts';
 import type { Feed } from '../../../trace/feed.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import type { Cast, Member } from '../cast.ts';
 import { emits, inputOf } from '../code/listing.ts';
-import { latest, openTrack, put, totalOf } from '../fold.ts';
-
-interface CacheInput {
-  rules: CacheRules;
-  store: string;
-  source: string;
-}
+import { beforeStart, latest, openTrack, put, totalOf } from '../fold.ts';
 
 /** Only for a cache whose callers ask for a known number of keys. */
 export function cacheParts(feed: Feed, { actors }: Cast, member: Member): StagePart[] {
@@ -51,12 +40,13 @@ function isFromSource({ event }: Step): boolean {
 
 /** A cache that keeps no window of its own is drawn with that of the published one. */
 function latenciesOf(feed: Feed, { input, steps }: Member): Pick<StageCache, 'latencies' | 'windowSize' | 'bypass'> {
-  const { rules, store } = input as CacheInput;
+  const { rules, store, warm } = input as CacheInput;
   const bypass = rules.bypass ?? cacheAsWritten.bypass!;
   const latencies = openTrack<number>(feed);
   const isOn = openTrack(feed, false);
   const askedMs = new Map<unknown, number>();
-  let window: Latencies = [];
+  let window: Latencies = warm?.latencies ?? [];
+  for (const tookMs of window) latencies.push([beforeStart.atMs, beforeStart.seq, tookMs]);
   function note(step: Step, call: unknown): void {
     const fromMs = askedMs.get(call);
     if (fromMs === undefined) return;
@@ -81,19 +71,25 @@ function latenciesOf(feed: Feed, { input, steps }: Member): Pick<StageCache, 'la
   };
 }
 
-/** The answers that it keeps to serve stale. Limitation: it ignores jitter and evictions, which the lessons don't have. */
+/** The answers that it keeps. Limitation: it ignores jitter and evictions, which the lessons don't have. */
 function keysOf(feed: Feed, { input, steps }: Member, length: number): StageCache['keys'] {
-  const { absentTtlMs, staleMs, ttlJitter } = (input as CacheInput).rules;
-  if (staleMs === 0 || ttlJitter > 0) return [];
+  const { rules, warm } = input as CacheInput;
+  const keptMs = rules.absentTtlMs + rules.staleMs;
+  // A bypass needs the room for its latencies.
+  if (!rules.keeps.absent || rules.ttlJitter > 0 || rules.bypass?.consulted) return [];
   const keys: StageCache['keys'] = Array.from({ length }, () => openTrack(feed));
   const keyIn = (call: unknown) => keys[Number(textOf(call, 'key')?.replace('key-', '')) - 1];
   const lookups = new Map<unknown, ReturnType<typeof keyIn>>();
   steps.forEach((step) => {
     const { atMs, event, effects, from } = step;
-    if (from === null) for (const key of keys) put(key, step, {});
+    if (from === null) {
+      for (const key of keys) put(key, step, {});
+      for (const entry of warm?.entries ?? []) put(keyIn(entry)!, step, { untilMs: keptMs - entry.ageMs });
+    }
     const [asked, found] = [keyIn(event), lookups.get(event['call'])];
     if (asked && emits(step, 'settled')) put(asked, step, { ...latest(asked), servedMs: atMs });
-    if (found && isSuccess(event)) put(found, step, { ...latest(found), untilMs: atMs + absentTtlMs + staleMs });
+    const isKept = isSuccess(event) && (rules.keeps.fallback || !isFromSource(step));
+    if (found && isKept) put(found, step, { ...latest(found), untilMs: atMs + keptMs });
     for (const effect of effects) lookups.set(effect['call'], keyIn(effect));
   });
   return keys;

@@ -16,7 +16,8 @@ import type { ProgramCode } from './follow.ts';
 import { addressOf, inputOf, type Line, type Lines, type Program } from './listing.ts';
 import { checkingHolderCode, electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { relayCode } from './own-code.ts';
-import { cacheCode, idempotencyCode } from './policies.ts';
+import { cacheCode } from './cache.ts';
+import { idempotencyCode } from './policies.ts';
 import { quorumReadCode, registerCode, rollbackCode, sagaCode } from './quorums.ts';
 import { appenderCode, clockCode, editorCode, orderCode } from './stores.ts';
 import {

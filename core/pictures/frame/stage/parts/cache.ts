@@ -80,7 +80,12 @@ function drawLookups(scene: Scene, cache: StageCache, store: string, room: Box):
 }
 
 /** A bar for each latency in the window, a solid line at their average, and a dashed one at its limit. */
-function drawLatencies(scene: Scene, cache: StageCache, bypass: NonNullable<StageCache['bypass']>, room: Box): void {
+export function drawLatencies(
+  scene: Scene,
+  cache: StageCache,
+  bypass: NonNullable<StageCache['bypass']>,
+  room: Box,
+): void {
   const { pen, now } = scene;
   const { samples, averageMs } = latencyWindow(cache, now);
   const average = `${averageMs.toFixed(1)} ms`;
