@@ -97,8 +97,8 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
     why: 'A count that never forgets opens on a healthy service. “Five in a row” can miss one that fails half its calls.',
   },
   'latency-aware-cache': {
-    check: 'The fallback has its own limit, and an answer for the calls beyond it.',
-    why: 'It gets the full load at once. Serve the last known value where an old one will do, and refuse the rest.',
+    check: 'A cache’s fallback refills the cache, and has its own limit.',
+    why: 'Otherwise the cache drains during an outage, and the fallback gets the full load.',
   },
   'partial-failure': {
     check: 'An undo names the step that it undoes, and is safe to repeat.',

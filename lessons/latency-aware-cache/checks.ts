@@ -1,10 +1,14 @@
 import { counted } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { callsOf } from '../../core/analysis/facts/calls.ts';
+import { callsOf, isAnswered } from '../../core/analysis/facts/calls.ts';
 import { isComplete, stepsOf, type Step } from '../../core/analysis/facts/steps.ts';
 import { restarted } from '../../core/analysis/facts/faults.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import { type Check, didNotHappen, holdsSoFar, noneOf } from '../../core/analysis/check/verdict.ts';
+import { share } from '../kit/outcome/note.ts';
+
+/** A longer wait is harm. */
+export const patienceMs = 1000;
 
 interface Call {
   seq: number;
@@ -49,6 +53,17 @@ export function noneTurnedAway(asker: string): Check {
   };
 }
 
+/** Every call gets its answer, however late. */
+export function everybodyServed(asker: string): Check {
+  return (trace) => {
+    const calls = callsOf(trace, asker);
+    if (!isComplete(trace)) return { verdict: 'unknown' };
+    const unserved = calls.filter((call) => !isAnswered(call)).map(({ sent }) => sent);
+    const why = `${share(unserved.length, calls.length, 'customers', ['gets', 'get'])} no price`;
+    return noneOf(trace, unserved, 'customers', why);
+  };
+}
+
 /** @returns the calls that are made while the store hangs. */
 export function duringHang(trace: Trace, asker: string, store: string): Call[] {
   const timeOf = (type: string) => stepsOf(trace, store).find(({ event }) => event.type === type)?.atMs ?? Infinity;
@@ -61,17 +76,6 @@ export function duringHang(trace: Trace, asker: string, store: string): Call[] {
 export function isSkippedAtTheEnd(trace: Trace): boolean {
   const last = stepsOf(trace, 'cache').findLast(({ event }) => event.type === 'call');
   return last?.effects.some(({ type, to }) => type === 'call' && to === 'database') ?? false;
-}
-
-/** While the store hangs, at most half of the calls are turned away. */
-export function mostServed(asker: string, store: string): Check {
-  return (trace) => {
-    const calls = duringHang(trace, asker, store);
-    const refused = calls.filter(isRefused);
-    if (2 * refused.length <= calls.length) return holdsSoFar(trace, {});
-    const why = `${refused.length} of ${calls.length} calls are refused during the hang`;
-    return { verdict: 'broken', why, records: [refused.at(-1)!.seq] };
-  };
 }
 
 /** A store that hung and has recovered is asked again. @param customers if given, it has to be asked only if they call again. */

@@ -14,7 +14,8 @@ import lesson from './lesson.ts';
 import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
 import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 import { storyStage } from '../kit/story-stage.ts';
-import { answeredWithin, askedAgain, noneTurnedAway, queueAtMost } from './checks.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
+import { answeredWithin, askedAgain, everybodyServed, noneTurnedAway, queueAtMost } from './checks.ts';
 
 test('claims that can fail do', () => {
   const brokenIn = (id: string, knobs: Record<string, number>) =>
@@ -107,7 +108,7 @@ test('every refusal has a tick', () => {
   expect(marks).toHaveLength(noneTurnedAway('customers/calls')(trace).measured!);
 });
 
-test('while Redis hangs, most customers get an old price, as the story says', () => {
+test('while Redis hangs, most customers get an old price', () => {
   const trace = runOf(lesson, 'both');
   const { hangFromMs, hangMs } = trace.header.knobs;
   const came = callsOf(trace, 'customers/calls').filter(
@@ -143,4 +144,43 @@ test.each([
   const texts = storyTexts(storyStage(lesson, runOf(lesson, variant), { speed: 2 }), 14_000);
   expect(texts).toContain(rule);
   expect(texts.filter((text) => /\d/.test(text)).length).toBeLessThanOrEqual(most);
+});
+
+test('the work is done only if every customer gets a price', () => {
+  expect(everybodyServed('crowd')(told([[asks('a')], [settled, hears]])).verdict).toBe('holds');
+  const refused = told([[asks('a')], [asks('b')], [settled, hears], [settled, isRefused]]);
+  expect(everybodyServed('crowd')(refused)).toMatchObject({ verdict: 'broken', why: '1 of 2 customers gets no price' });
+  expect(everybodyServed('crowd')(story([asks('a'), ['x', 'y', 'z']])).verdict).toBe('broken');
+});
+
+test.each([
+  ['local', { hangMs: 2000 }, /^Lucky/],
+  ['as-written', { hangMs: 100 }, /^Lucky/],
+  ['local-shared', { hangMs: 2000 }, /^Lucky/],
+  ['local-stored', { hangMs: 300, products: 500 }, /^Lucky/],
+  ['few-products', {}, /^No harm done/],
+  ['local', { hangMs: 0 }, /^No harm done/],
+  ['local', { perSecond: 2 }, /^No harm done/],
+  ['local-stored', {}, /^No harm done/],
+  ['local-limited', {}, /turned away/],
+])('%s with %j is judged as %s', (variant, knobs, heading) => {
+  expect(whatHappened(lesson, runOf(lesson, variant, lesson.seed, knobs)).says).toMatch(heading);
+});
+
+test('the local cache starts as it goes on, so nothing rests on a cold start', () => {
+  const lookups = stepsOf(runOf(lesson, 'local', lesson.seed, { hangFromMs: 30_000, hangMs: 0 }), 'redis');
+  const missesFrom = (fromMs: number) =>
+    lookups.filter(({ event, atMs }) => event.type === 'call' && atMs >= fromMs && atMs < fromMs + 10_000).length;
+  expect(Math.abs(missesFrom(0) - missesFrom(20_000))).toBeLessThanOrEqual(4);
+});
+
+test.each(['local', 'local-stored'])('in Explore, %s shows a price as known exactly when it is a hit', (variant) => {
+  const trace = runOf(lesson, variant);
+  const { keys } = boxesOfKind(stageFor(lesson, trace), 'card')[0]!.parts[0] as PartOf<'cache'>;
+  const calls = stepsOf(trace, 'cache').filter(({ event }) => event.type === 'call');
+  const areKnown = calls.map((call) => {
+    const key = keys[Number(String(call.event['key']).replace('key-', '')) - 1]!;
+    return (valueAt(key, call)?.untilMs ?? 0) > call.atMs;
+  });
+  expect(areKnown).toEqual(calls.map(({ effects }) => effects[0]!.type === 'settled'));
 });

@@ -24,7 +24,8 @@ describe.each(lessons.filter(({ scene }) => scene?.drawing))('the drawing of $id
   const drawing = lesson.scene!.drawing!;
 
   test('is plain data, which can’t be laid out without its painter', () => {
-    const stage = structuredClone(storyStage(lesson, runOf(lesson, 'as-written'), { speed: 2 }));
+    const stageOf = (variant: string) => storyStage(lesson, runOf(lesson, variant), { speed: 2 });
+    const stage = structuredClone(stageOf(lesson.variants.find(({ id }) => stageOf(id).drawing)!.id));
     expect(() => planStage(stage, stageSizes.desktop)).toThrow(`needs the painter of "${drawing.name}"`);
   });
 

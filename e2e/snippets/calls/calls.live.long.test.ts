@@ -28,7 +28,11 @@ const trials: [lesson: string, claim: string, trial: Trial][] = [
   ['did-it-happen', 'at most one charge, and a true answer, whatever is lost and however slow the bank', didItHappen],
   ['lease', 'no write after the term, though the yes came late, and each write has its token', lease],
   ['circuit-breaker', 'stays closed while one call in five fails, and opens when half do', breakerOnFailures],
-  ['latency-aware-cache', 'while Redis hangs, nobody queues for the database', latencyAwareCache],
+  [
+    'latency-aware-cache',
+    'while Redis hangs, the database refills the cache, and nobody queues for it',
+    latencyAwareCache,
+  ],
   ['idempotency', 'one charge for three requests at once, though the server dies', idempotency],
   ['clocks', 'a correction from a slow clock is kept, and no write is lost in silence', clocks],
   ['partial-failure', 'an undo that comes twice puts the book back once', partialFailure],

@@ -70,9 +70,11 @@ export const breakerOnSilence: Trial = async ({ expect, service, start }) => {
 export const latencyAwareCache: Trial = async ({ expect, service, start, startRedis }) => {
   const redis = await startRedis();
   await redisCli(redis, 'SET', 'seen', '12');
-  service.behave((request) => request.answer(200, '0'));
+  // The first lookup may time out while the client connects, and an answer from the database would be stored.
+  service.behave((request) => request.answer(503, ''));
   const shop = start({ REDIS_URL: `redis://127.0.0.1:${redis.port}` });
   await expect.poll(() => shop.call('price', 'seen')).toEqual({ value: '12' });
+  service.behave((request) => request.answer(200, '0'));
   expect(await shop.call('price', 'not-cached')).toEqual({ value: '0' });
 
   // Redis hangs, and the database answers no query until everybody else has been served or refused.
@@ -90,7 +92,11 @@ export const latencyAwareCache: Trial = async ({ expect, service, start, startRe
   service.behave((request) => request.answer(200, '8'));
   expect(await shop.call('price', 'another')).toEqual({ value: '8' });
 
+  // The database's answer was stored, so it isn't asked again.
+  service.behave((request) => request.answer(503, ''));
+  expect(await shop.call('price', 'another')).toEqual({ value: '8' });
+
   redis.signal('SIGCONT');
-  await redisCli(redis, 'SET', 'seen', '13');
-  await expect.poll(() => shop.call('price', 'seen')).toEqual({ value: '13' });
+  await redisCli(redis, 'SET', 'new', '13');
+  await expect.poll(() => shop.call('price', 'new')).toEqual({ value: '13' });
 };

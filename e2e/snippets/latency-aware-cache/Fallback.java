@@ -31,7 +31,7 @@ import java.util.concurrent.Semaphore;
 class Fallback {
   static final HttpClient http = HttpClient.newHttpClient();
   static final Redis redis = new Redis(URI.create(System.getenv("REDIS_URL")));
-  static final Cache<String, String> kept =
+  static final Cache<String, String> local =
       CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(30, SECONDS).build();
   static final Semaphore queries = new Semaphore(3);
 
@@ -80,17 +80,17 @@ class Fallback {
 
   static String price(String item) throws Exception {
     // region
-    var fresh = redis.get(item).orTimeout(100, MILLISECONDS)
+    var found = local.getIfPresent(item);
+    if (found != null) return found;
+    found = redis.get(item).orTimeout(100, MILLISECONDS)
         .exceptionally(error -> null).join();
-    if (fresh != null) kept.put(item, fresh);
-    var known = kept.getIfPresent(item); // at most 30 s old
-    if (known != null) return known;
-    if (!queries.tryAcquire()) throw new Busy(); // no queue
-    try {
-      return fromDatabase(item);
-    } finally {
-      queries.release();
+    if (found == null) {
+      if (!queries.tryAcquire()) throw new Busy(); // no queue
+      try { found = fromDatabase(item); }
+      finally { queries.release(); }
     }
+    local.put(item, found); // from Redis or the database
+    return found;
     // endregion
   }
 }

@@ -23,15 +23,15 @@ async def from_database(item: str) -> str:
 
 # region
 redis = Redis.from_url(REDIS_URL, socket_timeout=0.1)
-kept, queries = TTLCache(10_000, ttl=30), Semaphore(3)
+local, queries = TTLCache(10_000, ttl=30), Semaphore(3)
 
 async def price(item: str) -> str:
+    if found := local.get(item): return found
     with suppress(RedisError):  # A timeout is one, too.
-        if fresh := await redis.get(item):
-            kept[item] = fresh.decode()
-    if known := kept.get(item):
-        return known  # fresh, or at most 30 s old
-    if queries.locked(): raise Busy  # at once: no queue
-    async with queries:
-        return await from_database(item)
+        found = (await redis.get(item) or b"").decode()
+    if not found:
+        if queries.locked(): raise Busy  # at once: no queue
+        async with queries: found = await from_database(item)
+    local[item] = found  # from Redis or the database
+    return found
 # endregion

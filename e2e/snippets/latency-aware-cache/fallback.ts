@@ -15,14 +15,15 @@ const fromDatabase = (item: string) =>
 
 // region
 const redis = new Redis(redisUrl, { commandTimeout: 100 });
-const limits = { max: 10_000, ttl: 30_000 };
-const kept = new LRUCache<string, string>(limits);
+const local = new LRUCache<string, string>({
+  max: 10_000,
+  ttl: 30_000,
+  // Whichever of the two answers, the cache stores it.
+  fetchMethod: async (item) =>
+    (await redis.get(item).catch(() => null)) ??
+    queries.execute(() => fromDatabase(item)),
+});
 const queries = bulkhead(3, 0); // Refuses at once: no queue.
 
-export async function price(item: string) {
-  const fresh = await redis.get(item).catch(() => null);
-  if (fresh !== null) kept.set(item, fresh);
-  const known = kept.get(item); // at most 30 s old
-  return known ?? queries.execute(() => fromDatabase(item));
-}
+export const price = (item: string) => local.fetch(item);
 // endregion

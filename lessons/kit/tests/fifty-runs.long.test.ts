@@ -115,15 +115,9 @@ describe.skipIf(isSampled)('what remedies cost', () => {
     expect(Object.fromEntries(shippedAgain)).toMatchObject({ 'bank-only': 50, corrected: 0 });
   });
 
-  test('latency-aware-cache: stale answers spare most customers an error', () => {
-    expect(rowsOf('latency-aware-cache').map((row) => `${row.remedy}: ${medianCostOf(row)} refused`)).toEqual([
-      'as-written: 0 refused',
-      'one-query: 0 refused',
-      'faster: 0 refused',
-      'kept: 0 refused',
-      'limited: 32 refused',
-      'both: 4 refused',
-    ]);
+  test('latency-aware-cache: a limit refuses far fewer customers if the answers are kept', () => {
+    const refused = Object.fromEntries(rowsOf('latency-aware-cache').map((row) => [row.remedy, medianCostOf(row)]));
+    expect(refused).toMatchObject({ limited: 467, both: 10, 'local-limited': 305, 'local-both': 0, 'local-stored': 0 });
   });
 
   test('timing-not-load: a lock takes longest', () => {

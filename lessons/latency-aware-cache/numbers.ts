@@ -1,0 +1,33 @@
+/** What the story quotes. Counts run from the start of the hang to its end, as those on the stage do. */
+import { stepsOf } from '../../core/analysis/facts/steps.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { duringHang, isRefused } from './checks.ts';
+
+function hangEndMs({ header: { knobs } }: Trace): number {
+  return knobs['hangFromMs']! + knobs['hangMs']!;
+}
+
+function countBefore(trace: Trace, address: string, type: string, untilMs: number): number {
+  return stepsOf(trace, address).filter(({ atMs, event }) => event.type === type && atMs < untilMs).length;
+}
+
+export function customersInHang(trace: Trace): number {
+  return duringHang(trace, 'customers/calls', 'redis').length;
+}
+
+export function refusedInHang(trace: Trace): number {
+  const refused = duringHang(trace, 'customers/calls', 'redis').filter(isRefused);
+  return refused.filter(({ sentMs, tookMs }) => sentMs + tookMs < hangEndMs(trace)).length;
+}
+
+/** The queries at the database when the hang ends, including the one in progress. */
+export function backlog(trace: Trace): number {
+  const count = (type: string): number => countBefore(trace, 'database', type, hangEndMs(trace));
+  return count('call') - count('worked');
+}
+
+/** The lookups a second that miss the local cache before the hang. */
+export function usualMisses(trace: Trace): number {
+  const untilMs = trace.header.knobs['hangFromMs']!;
+  return Math.round((1000 * countBefore(trace, 'redis', 'call', untilMs)) / untilMs);
+}
