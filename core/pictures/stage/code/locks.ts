@@ -387,11 +387,14 @@ export function electionCode(program: Program): Lines {
   // kazoo's lock never reports that it is lost.
   const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'told_to_stop';
   const warning = whenInDoubt === 'goesOn' ? loss : 'in_doubt';
+  // Without a token nothing is refused, so only a warning or a timer can end the loop.
+  const canQuit = token !== '' || quits !== 'refused' || Number.isFinite(orders.orders);
+  const reasons = canQuit && warning ? `(${quits} or ${warning})` : canQuit ? quits : warning;
   return [
     { text: `def on_lead(${token}):`, at: standing, ...(token && { values: tokens(program, lock) }) },
     orders.announces && { text: `  tell_everyone(${token})`, at: ['orders:announcing'] },
     {
-      text: `  while not ${warning ? `(${quits} or ${warning})` : quits}:`,
+      text: reasons ? `  while not ${reasons}:` : '  while True:',
       at: states('election', 'leading doubtful'),
     },
     {
@@ -399,7 +402,7 @@ export function electionCode(program: Program): Lines {
       at: ['orders:ordering'],
       flaw: () => unfencedWrite(program, orders.to, flawNotes.unfencedLeader),
     },
-    { ...resign, text: `  ${warning && whenInDoubt !== 'resigns' ? `if ${quits}: ` : ''}${resign.text}` },
+    canQuit && { ...resign, text: `  ${warning && whenInDoubt !== 'resigns' ? `if ${quits}: ` : ''}${resign.text}` },
   ];
 }
 
