@@ -7,6 +7,8 @@ const markers = {
   'cascade painter': 'of them retries',
   'doorway builder': 'usesZooKeeper:',
   'doorway painter': 'Local limits',
+  'election builder': 'has resigned',
+  'election painter': 'first in line: leads',
   'ledger builder': 'claim expired',
   'ledger painter': 'the phone shows',
   'lock-board builder': 'countedFromMs:',
@@ -42,6 +44,7 @@ test('the home page, a primer and Explore request no drawing', async ({ page }) 
 for (const [lesson, drawing] of [
   ['retry-storm', 'cascade'],
   ['timing-not-load', 'doorway'],
+  ['leader-election', 'election'],
   ['idempotency', 'ledger'],
   ['lease', 'lock-board'],
   ['orphan-lock', 'tickets'],

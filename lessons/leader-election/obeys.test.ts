@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { draw, play } from '../kit/run.ts';
-import lesson, { ordersInTurn } from './lesson.ts';
+import { ordersInTurn } from './checks.ts';
+import lesson from './lesson.ts';
 import { choose } from '../kit/choose.ts';
 import type { Trace } from '../../core/trace/record.ts';
 
@@ -59,7 +60,9 @@ test.each([
   expect(drawn(variant).bands.map(({ label }) => label)).toEqual(labels);
 });
 
-test.each(lesson.variants.map(({ id }) => id))('%s: Bo gives orders until the run ends, within a minute', (variant) => {
+const takeovers = lesson.variants.map(({ id }) => id).filter((id) => id !== 'hand-over');
+
+test.each(takeovers)('%s: Bo gives orders until the run ends, within a minute', (variant) => {
   const { records } = run(variant, [['everyMs', '500']]);
   const endMs = records.at(-1)!.atMs;
   const lastOrder = records.findLast(({ actor, kind }) => actor === 'bo/orders' && kind === 'send')!;

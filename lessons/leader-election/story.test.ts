@@ -6,7 +6,7 @@ import { momentOf } from '../kit/story/numbers.ts';
 import lesson from './lesson.ts';
 
 test.each([
-  ['numbered', ['$8, token 1', '$8', 'was $9', 'still on token 1'], 'announces token 2'],
+  ['numbered', ['$8, token 1', '$8', 'session expired', 'still on token 1'], 'announces token 2'],
   ['announced', ['$8, token 1', '$9', 'announces token 2', '1 < 2: refused'], '$8'],
 ])('%s: the picture shows what the shop has heard, and what becomes of Ana’s lower price', (id, labels, absent) => {
   const trace = runOf(lesson, id, lesson.seed, { silentFromMs: 3000 });
@@ -25,5 +25,11 @@ test('the fixed run rests where both receivers have Bo’s price, and still show
 test('a server that is cut off still names Ana, so she doesn’t step down when Bo is elected', () => {
   const trace = runOf(lesson, 'careful', lesson.seed, { trouble: 4, sessionTimeoutMs: 4000, silentFromMs: 7000 });
   const texts = storyTexts(storyStage(lesson, trace, { speed: 3 }), momentOf('old-update', lesson, trace) + 300);
-  expect(texts).toEqual(expect.arrayContaining(['“Ana leads”', 'out of date', '“Bo leads”', 'still on token 1']));
+  expect(texts).toEqual(expect.arrayContaining(['Out of date', 'cut', 'still on token 1']));
+});
+
+test('the picture counts the time without a price while Bo waits for Ana’s session to expire', () => {
+  const trace = runOf(lesson, 'announced', lesson.seed, { trouble: 1, silentFromMs: 3000 });
+  const texts = storyTexts(storyStage(lesson, trace, { speed: 3 }), 10_800);
+  expect(texts).toEqual(expect.arrayContaining(['frozen', 'no new price for 8 s']));
 });

@@ -5,11 +5,15 @@ import type { Cue } from '../../../core/simulator/scenario/scenario.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Lesson } from '../../kit/lesson.ts';
 import type { Model, Variant } from '../../kit/model.ts';
+import { leaders } from '../../kit/outcome/locks.ts';
+import { oldOrders } from '../checks.ts';
 
 export function earlierOf({ story: _, ...current }: Lesson): Model {
   const { afterMs: _afterMs, ...knobs } = current.knobs;
-  const released = current.variants.filter(({ id }) => id !== 'careful');
-  return { ...current, knobs, variants: released.map(withTwelveOrders) };
+  const released = current.variants.filter(({ id }) => id !== 'careful' && id !== 'hand-over');
+  // Its outcome doesn't tell a lucky run from a safe one.
+  const outcome = [oldOrders, leaders];
+  return { ...current, knobs, variants: released.map(withTwelveOrders), outcome, describesLaterRuns: true };
 }
 
 function withTwelveOrders(variant: Variant): Variant {

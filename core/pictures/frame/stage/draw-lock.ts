@@ -90,7 +90,7 @@ export function drawPadlock({ pen }: Scene, [x, y]: Point, radius: number, tone:
   pen.bar(keyhole, x - radius * 0.07, y + radius * 0.3, radius * 0.14, radius * 0.42);
 }
 
-function drawCrown({ pen }: Scene, [x, y]: Point, radius: number, tone: string, form: Form): void {
+export function drawCrown({ pen }: Scene, [x, y]: Point, radius: number, tone: string, form: Form): void {
   const heights = [0.7, -0.5, 0, -0.8, 0, -0.5, 0.7];
   const corners = [-0.8, -1, -0.45, 0, 0.45, 1, 0.8].map((dx, i): Point => [x + dx * radius, y + heights[i]! * radius]);
   pen.layer();

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import type { Knobs } from '../../core/trace/record.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
+import lesson from './lesson.ts';
+
+test.each<[string, Knobs, RegExp]>([
+  ['numbered', { silentFromMs: 3000 }, /^The shop still obeys Ana/],
+  ['numbered', { silentFromMs: 5000 }, /^Lucky: /],
+  ['announced', { silentFromMs: 5000 }, /^No harm done/],
+  ['steps-down', {}, /^No harm done/],
+  ['announced', { trouble: 3 }, /^Nobody sets the price of the website or the shop any more/],
+  ['hand-over', {}, /overwrite each other’s prices until they elect a leader/],
+])('%s with %j: the outcome is %s', (variant, knobs, heading) => {
+  expect(whatHappened(lesson, runOf(lesson, variant, lesson.seed, knobs)).says).toMatch(heading);
+});
