@@ -3,7 +3,6 @@ import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
 import { buildLeaseRounds } from './build-lease-rounds.ts';
 import { buildLeaseTerms } from './build-lease-terms.ts';
 import { buildLockRows } from './build-lock-rows.ts';
-import { buildOrders } from './build-orders.ts';
 import type { LockBoard } from './data.ts';
 
 /** Picks the board that suits a run's locks. */
@@ -13,7 +12,6 @@ const builder: DrawingBuilder<LockBoard> = {
     if (addressesOf(run.actors, 'leaseReplica').length > 0) return buildLeaseRounds(stage, run);
     const [grantor] = addressesOf(run.actors, 'leaseGrantor');
     if (grantor !== undefined) return buildLeaseTerms(stage, run, grantor);
-    if (addressesOf(run.actors, 'orders').length > 0) return buildOrders(stage, run);
     return addressesOf(run.actors, 'lockService').length > 0 ? buildLockRows(stage, run) : undefined;
   },
 };

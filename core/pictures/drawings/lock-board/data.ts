@@ -3,7 +3,7 @@ import type { Interval } from '../../../analysis/facts/steps.ts';
 import type { StageRound } from '../../frame/stage/stage.ts';
 import type { Instant, Track } from '../../frame/stage/track.ts';
 
-export type LockBoard = LeaseRounds | LeaseTerms | LockRows | LeaderOrders;
+export type LockBoard = LeaseRounds | LeaseTerms | LockRows;
 
 /** What a lone holder pays for asking a cluster: its rounds of consensus, and the waits for them. */
 export interface LeaseRounds {
@@ -107,33 +107,6 @@ export interface RowWorker {
   /** When its work hangs, and when it gives that work up. */
   hungMs?: number | undefined;
   timedOutMs?: number | undefined;
-}
-
-/** What each leader has last told each receiver, and what the receivers have made of it. */
-export interface LeaderOrders {
-  is: 'orders';
-  /** Boxes. */
-  elector: string;
-  leaders: string[];
-  receivers: string[];
-  orders: LeaderOrder[];
-  /** Only if the first of three servers is cut off from the others. */
-  sides?: EnsembleSides | undefined;
-}
-
-export interface EnsembleSides {
-  isCut: Track<boolean>;
-  /** The name of the candidate who is first in that side's copy of the line. */
-  minority: Track<string | undefined>;
-  majority: Track<string | undefined>;
-}
-
-export interface LeaderOrder extends BoardWrite {
-  receiver: string;
-  /** `$10`. An announcement has none. */
-  value?: string | undefined;
-  /** Only if the receiver checks it. */
-  token?: number | undefined;
 }
 
 export interface BoardWrite extends Instant {

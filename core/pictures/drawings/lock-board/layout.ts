@@ -1,7 +1,7 @@
 import type { Box } from '../../frame/figure/shape.ts';
 import { columnIn } from '../../frame/stage/divide.ts';
 import { phoneWidth } from '../../frame/stage/phone.ts';
-import type { LeaderOrders, LeaseRounds, LeaseTerms, LockBoard, LockRows } from './data.ts';
+import type { LeaseRounds, LeaseTerms, LockBoard, LockRows } from './data.ts';
 
 const tallestRow = 100;
 /** Where each column begins and ends, as shares of the width. */
@@ -9,33 +9,9 @@ const rowColumns = {
   wide: { server: [0, 0.27], holder: [0.425, 0.6], successor: [0.61, 0.77], store: [0.78, 1] },
   narrow: { server: [0, 0.32], holder: [0.41, 0.59], successor: [0.6, 0.76], store: [0.77, 1] },
 } as const;
-const orderColumns = {
-  wide: { elector: [0, 0.25], leader: [0.345, 0.545], receiver: [0.8, 1] },
-  narrow: { elector: [0, 0.26], leader: [0.345, 0.605], receiver: [0.785, 1] },
-} as const;
 
 export function lockBoardFrames(board: LockBoard, room: Box): Map<string, Box> {
-  if (board.is === 'terms' || board.is === 'rounds') return termFrames(board, room);
-  return board.is === 'rows' ? rowFrames(board, room) : orderFrames(board, room);
-}
-
-/** The wires to the receivers are long, since their labels stay. */
-function orderFrames({ elector, leaders, receivers }: LeaderOrders, room: Box): Map<string, Box> {
-  const isNarrow = room.width < phoneWidth;
-  const head = isNarrow ? 20 : 34;
-  const rowsOf = (ids: readonly string[], column: Box, tallest: number) =>
-    ids.map((id, index): [string, Box] => {
-      const pitch = (column.height + 8) / ids.length;
-      const height = Math.min(tallest, pitch - 8);
-      return [id, { ...column, y: column.y + index * pitch + (pitch - 8 - height) / 2, height }];
-    });
-  const columns = orderColumns[isNarrow ? 'narrow' : 'wide'];
-  const cards = { ...columnIn(room, columns.leader), y: room.y + head, height: room.height - head };
-  return new Map([
-    [elector, columnIn(room, columns.elector)],
-    ...rowsOf(leaders, cards, isNarrow ? 60 : 72),
-    ...rowsOf(receivers, columnIn(room, columns.receiver), Infinity),
-  ]);
+  return board.is === 'rows' ? rowFrames(board, room) : termFrames(board, room);
 }
 
 /** The workers and the stores are columns, which cross the rows of the locks. */

@@ -3,7 +3,6 @@ import { runOf } from '../../../../lessons/kit/fixtures/means.ts';
 import { storyTexts } from '../../../../lessons/kit/fixtures/story-texts.ts';
 import type { Lesson } from '../../../../lessons/kit/lesson.ts';
 import { storyStage } from '../../../../lessons/kit/story-stage.ts';
-import leaderElection from '../../../../lessons/leader-election/lesson.ts';
 import lease from '../../../../lessons/lease/lesson.ts';
 import whichLock from '../../../../lessons/which-lock/lesson.ts';
 import { dataOf } from '../fixtures/data-of.ts';
@@ -61,19 +60,6 @@ test.each([
   expect(boardOf(whichLock, variant)).toMatchObject({
     absences: [{ how: 'frozen' }],
     rows: [{ watches, end: { why } }],
-  });
-});
-
-test.each([
-  ['unheard', false],
-  ['frozen', true],
-])('%s: the shop refuses the old leader’s order only after an announcement', (variant, isAnnounced) => {
-  const board = boardOf(leaderElection, variant);
-  assert(board.is === 'orders');
-  expect(board.orders.some(({ value }) => value === undefined)).toBe(isAnnounced);
-  expect(board.orders.find(({ fate }) => fate !== 'taken')).toMatchObject({
-    who: 'ana',
-    fate: isAnnounced ? 'refused' : 'harmful',
   });
 });
 
