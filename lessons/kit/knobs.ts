@@ -15,6 +15,8 @@ export interface Knob {
   choices?: readonly string[];
   /** Has no effect here: links may name it, but readers are not offered it. */
   isIdle?: boolean;
+  /** Has no effect while the knob with this id is 0. A trace then leaves it out, so adding it changes no released run. */
+  needs?: string;
 }
 
 /** Every model has this knob. */

@@ -123,8 +123,8 @@ interface VariantParts<K extends string> extends Partial<RunParts<K>> {
   summary: string;
   knobs?: Partial<Settings<K>>;
   titleKnobs?: readonly NoInfer<K>[];
-  ensemble?: EnsembleSettings;
-  endMs?: number;
+  ensemble?: EditionParts<K>['ensemble'];
+  endMs?: EditionParts<K>['endMs'];
   /** Where its figure's time axis ends, or begins and ends, if that differs from the baseline. */
   axisMs?: Variant['axisMs'];
 }

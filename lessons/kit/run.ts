@@ -33,8 +33,17 @@ export function choicesOf(lesson: Model, variant: Variant, changed: Knobs = {}, 
 /** Where a run takes place, with the details needed to rebuild its scenario. */
 export type Environment = Pick<TraceHeader, 'world' | 'servers' | 'startedAt'>;
 
+function knobsInUse(lesson: Model, knobs: Knobs): Knobs {
+  const isInUse = (id: string): boolean => {
+    const needs = lesson.knobs[id]?.needs;
+    return needs === undefined || knobs[needs] !== 0;
+  };
+  return Object.fromEntries(Object.entries(knobs).filter(([id]) => isInUse(id)));
+}
+
 export function headerOf(lesson: Model, choices: Choices, { world, ...place }: Environment): TraceHeader {
-  const { variant, seed, knobs, decisions } = choices;
+  const { variant, seed, decisions } = choices;
+  const knobs = knobsInUse(lesson, choices.knobs);
   return {
     schema: 'zootrope-trace',
     version: traceVersion,

@@ -5,8 +5,7 @@ import { replay } from '../../../core/kernel/replay.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
 import { choose } from '../choose.ts';
 import { lessons } from '../../index.ts';
-import { defaultKnobs } from '../knobs.ts';
-import { scenarioOf, verdicts } from '../run.ts';
+import { headerOf, scenarioOf, verdicts } from '../run.ts';
 
 const found = lessons.flatMap((lesson) => {
   const folder = join(import.meta.dirname, '../..', lesson.id, 'recorded');
@@ -40,7 +39,7 @@ describe.each(found.map((recording) => [`${recording.lesson.id}/${recording.file
         lesson: lesson.id,
         variant: file.replace('.ndjson', ''),
         seed: lesson.seed,
-        knobs: defaultKnobs(lesson, choices.variant),
+        knobs: headerOf(lesson, choices, { world: 'live' }).knobs,
         ensemble: expect.stringMatching(/^Apache ZooKeeper \d+\.\d+\.\d+$/),
       });
       // A run whose clients stay connected ends with its time.
