@@ -46,13 +46,11 @@ const shorter: Record<string, readonly string[]> = {
 const tooLong = ['dead-holder/hung', 'dead-holder/impatient'];
 /** These servers have the default `maxSessionTimeout`. */
 const notGranted = ['session/raised-limit', 'session/dead-and-listed'];
-/** They need a ZooKeeper that takes 100 ms for a request. */
-const notSlowEnough = ['kazoo-retry/overloaded', 'kazoo-retry/backs-off'];
 
 const allRuns = lessons
   .filter((lesson: Model) => lesson.vantage === 'client')
   .flatMap((lesson: Model) => lesson.variants.map((variant) => ({ id: `${lesson.id}/${variant.id}`, lesson, variant })))
-  .filter(({ id }) => !tooLong.includes(id) && !notGranted.includes(id) && !notSlowEnough.includes(id));
+  .filter(({ id }) => !tooLong.includes(id) && !notGranted.includes(id));
 
 /** The runs mostly wait. Many more at a time would delay each other whenever they start together. */
 const atOnce = 16;

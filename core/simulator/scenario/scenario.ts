@@ -24,6 +24,8 @@ export interface EnsembleSettings {
   fsyncMs?: number;
   /** How long a server takes for each message of a client, heartbeats included. The others queue up meanwhile. 0 by default. */
   requestMs?: number;
+  /** How much longer it takes for a `getChildren`, as with a long list. A live run holds requests back to match. 0 by default. */
+  listMs?: number;
   /**
    * How long a leader takes to apply a write after it has told its followers to; 0 by default. Meanwhile its own
    * clients read the old value, even after a sync.

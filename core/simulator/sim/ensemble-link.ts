@@ -7,6 +7,7 @@
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Draft, Typed } from '../../trace/record.ts';
 import { noSession, type ClientMessage, type ServerMessage } from '../../zk/messages.ts';
+import type { RequestQueue } from '../scenario/request-queue.ts';
 import type { Ensemble, EnsembleOutput } from './ensemble.ts';
 import type { MessageFaults } from './message-faults.ts';
 import type { Network, NetworkPath } from './network.ts';
@@ -52,7 +53,7 @@ export interface LinkHost {
 
 export class EnsembleLink {
   readonly #host: LinkHost;
-  readonly #requestMs: number;
+  readonly #queue: RequestQueue | undefined;
   readonly #connections = new Map<string, Connection>();
   /** Each client's latest connection, and how many it has opened. */
   readonly #current = new Map<string, Connection>();
@@ -63,13 +64,11 @@ export class EnsembleLink {
   readonly #sessions = new Map<string, string>();
   /** Processes whose new connections are refused. */
   readonly #refused = new Set<string>();
-  /** When each server will have worked through its queue. */
-  readonly #freeMs = new Map<string, number>();
 
-  /** @param requestMs how long a server takes for each client message. */
-  constructor(host: LinkHost, requestMs = 0) {
+  /** @param queue where client messages wait, if the servers are slow. */
+  constructor(host: LinkHost, queue?: RequestQueue) {
     this.#host = host;
-    this.#requestMs = requestMs;
+    this.#queue = queue;
   }
 
   /** @param index of the server, from 0. It wraps around. */
@@ -186,11 +185,8 @@ export class EnsembleLink {
       const lost = this.#recordLoss(server, 'closed', cause);
       return this.#transmit('client', { type: 'ended', connection, end: 'client', cause: lost });
     }
-    if (this.#requestMs > 0 && !event.hasQueued) {
-      const turnMs = Math.max(host.nowMs, this.#freeMs.get(server) ?? 0) + this.#requestMs;
-      this.#freeMs.set(server, turnMs);
-      return host.schedule(turnMs, { hasQueued: true, ...event });
-    }
+    if (this.#queue && !event.hasQueued)
+      return host.schedule(this.#queue(server, event.message, host.nowMs), { hasQueued: true, ...event });
     const arrival = host.record({ atMs: host.nowMs, actor: server, kind: 'arrive', cause: null, from: client }, cause);
     host.applyOutputs(host.ensemble.receive(host.nowMs, server, id, event.message), arrival);
   }

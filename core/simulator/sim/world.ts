@@ -2,6 +2,7 @@ import type { WorldRequest } from '../../kernel/actor.ts';
 import { Agenda } from '../../kernel/agenda.ts';
 import { Kernel, type Batch } from '../../kernel/kernel.ts';
 import type { Fault } from '../scenario/faults.ts';
+import { requestQueue } from '../scenario/request-queue.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { successors } from '../scenario/successors.ts';
 import { append, type Sink } from '../../trace/append.ts';
@@ -67,7 +68,7 @@ export class SimWorld implements LinkHost {
       reconnect: streamPerActor(streamOf, 'reconnect', roleOf),
       waking: streamPerActor(streamOf, 'waking', roleOf),
     };
-    this.link = new EnsembleLink(this, scenario.ensemble?.requestMs);
+    this.link = new EnsembleLink(this, requestQueue(scenario.ensemble));
     this.#serverWires = serverWires(this, this.peerEvents, scenario.ensemble?.latencyMs);
   }
 
