@@ -21,3 +21,10 @@ test('backs off after an error only', () => {
   expect(poller.hear(error).state()).toBe('backingOff');
   expect(poller.wait('backOff').effects()).toEqual([call(2)]);
 });
+
+test('with jitter, it draws the length of each sleep', () => {
+  const poller = drive(pollerMachine, { ...input, jitters: true }).hear({ type: 'start' });
+  expect(poller.hear(error).effects()).toEqual([{ type: 'draw' }]);
+  expect(poller.hear({ type: 'drawn', draw: 0.25 }).state()).toBe('backingOff');
+  expect(poller.context().sleepMs).toBe(2250);
+});

@@ -597,7 +597,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     },
   },
   lister: { title: 'request loop', triggers: { 'after timeout': 'no answer comes', 'after sleep': pauseEnds } },
-  poller: { title: 'worker', triggers: { 'after backOff': pauseEnds } },
+  poller: { title: 'worker', merged: { backingOff: ['drawing'] }, triggers: { ...jitter, 'after backOff': pauseEnds } },
   workerQueue: {
     title: 'workers',
     states: { saturated: 'is fully busy' },
