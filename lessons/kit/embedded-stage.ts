@@ -20,5 +20,5 @@ export function embeddedStage(lesson: Lesson, trace: Trace, builder: DrawingBuil
   // A scene states what a fault did on the server, which the clients' trace doesn't know.
   if (vantage === 'client' && faultRecordsOf(trace).length > 0) return undefined;
   const stage = storyStageWith(builder, lesson, trace, { speed: stillSpeed });
-  return builder && !stage.drawing ? undefined : stage;
+  return builder && !builder.isForSomeRuns && !stage.drawing ? undefined : stage;
 }

@@ -15,6 +15,8 @@ export interface BuiltDrawing<Data> extends Pick<StageDrawing, 'areas'> {
 export interface DrawingBuilder<Data = unknown, Options = never> {
   /** Its picture doesn't depend on the boxes' future, so a story builds them only up to its proof frame. `stream` still gets the whole run. */
   needsOnlyPlayedPart?: boolean;
+  /** It draws only some of its lesson's runs. An embed of another still has the lesson's scene. */
+  isForSomeRuns?: boolean;
   /** Runs before the steps are worded, so they reflect its changes. @param speed undefined if the stage goes step by step. */
   revise?: (stage: Stage, run: Run, options: Options, speed?: number) => BuiltDrawing<Data> | undefined;
   /** Runs last, and only in continuous time. @param usual times a stage's messages, and gives it its clock. */
