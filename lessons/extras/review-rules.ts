@@ -73,8 +73,8 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
     why: 'A rate limiter doesn’t know when a call ends. At the same rate, slower calls mean more of them at once.',
   },
   'kazoo-retry': {
-    check: 'Every try has its own timeout.',
-    why: 'A retry deadline that is checked between tries can’t end a call that hangs.',
+    check: 'Every try has its own timeout, and the caller backs off when it fires.',
+    why: 'A retry deadline is checked only after an error. A slow answer isn’t one, so callers keep an overloaded server busy.',
   },
   'retry-storm': {
     check: 'Only one layer retries, and it has a budget.',

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
-import { draw, verdicts } from '../kit/run.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
+import { choicesOf, draw, play, scenarioOf, verdicts } from '../kit/run.ts';
+import { listRequests, queueLengths } from '../../core/analysis/facts/list-requests.ts';
+import { stepsInto } from '../../core/analysis/facts/steps.ts';
+import type { Actors } from '../../core/kernel/actor.ts';
 import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
 import type { PartOf } from '../../core/pictures/frame/stage/stage.ts';
 import { timerRows } from '../../core/pictures/frame/stage/parts/stopwatch-rows.ts';
@@ -9,6 +13,7 @@ import { instantAt } from '../../core/pictures/frame/stage/track.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import { callsInTime } from './checks.ts';
 import lesson from './lesson.ts';
+import { poolNumbers } from './pool.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { claimed } from '../../core/analysis/check/fixtures/played.ts';
 import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
@@ -71,6 +76,36 @@ test('the listing of the fix catches the timeout, which kazoo’s retry lets thr
 test('claims that can fail do', () => {
   const found = verdicts(variantOf(lesson, 'as-written'), runOf(lesson, 'as-written', 7, { outageMs: 0 }));
   expect(found.map(({ verdict }) => verdict)).toEqual(['broken', 'broken']);
+});
+
+test('the pool’s knobs stay out of the shop’s traces', () => {
+  expect(runOf(lesson, 'as-written').header.knobs).not.toHaveProperty('workers');
+  expect(runOf(lesson, 'pool').header.knobs).toMatchObject({ workers: 30, backOffMs: 8000 });
+});
+
+test('with a 4 s session, no call fails until the queue is over 2 s long', () => {
+  const trace = runOf(lesson, 'session', lesson.seed, { workers: 30, outageMs: 0 });
+  const failsMs = stepsInto(trace, 'poller', 'backingOff')[0]!.atMs;
+  expect(queueLengths(listRequests(trace)).findLast(({ atMs }) => atMs <= failsMs)!.count).toBeGreaterThan(20);
+});
+
+test('the fix lasts for two minutes, unless all sleeps are equally long', () => {
+  const choices = choicesOf(lesson, variantOf(lesson, 'pool-timeout'));
+  const scenario = { ...scenarioOf(lesson, choices), endMs: 120_000 };
+  const inStep = Object.entries(scenario.actors).map(([address, actor]) => [
+    address,
+    address.endsWith('/poller') ? { ...actor, input: { ...actor.input, jitters: false } } : actor,
+  ]);
+  const queued = (actors: Actors) => poolNumbers.queued(play(lesson, choices, { ...scenario, actors }));
+  // A customer gives up behind fifteen reads.
+  expect(queued(scenario.actors)).toBeLessThan(15);
+  expect(queued(Object.fromEntries(inStep) as Actors)).toBeGreaterThan(20);
+});
+
+test('a short outage spares a call without a timeout only by luck', () => {
+  const says = (variant: string) => whatHappened(lesson, runOf(lesson, variant, lesson.seed, { outageMs: 300 })).says;
+  expect(says('as-written')).toMatch(/^Lucky/);
+  expect(says('each')).toMatch(/^No harm done/);
 });
 
 const call = (number: number): Line => ['ana/poller', 'start', 'asking', { type: 'call', call: `ana#${number}` }];

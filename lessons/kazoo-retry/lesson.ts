@@ -1,27 +1,35 @@
 import { reached } from '../../core/analysis/check/verdict.ts';
 import { isSuccess } from '../../core/analysis/facts/calls.ts';
+import { faultRecordsOf } from '../../core/analysis/facts/faults.ts';
+import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { fallbackLayer } from '../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
 import { cutOff } from '../../core/simulator/scenario/faults.ts';
 import { asker } from '../../core/simulator/cast/calls.ts';
-import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
-import { network } from '../../core/pictures/lanes/session.ts';
+import { count, ms, sessionTimeoutKnob } from '../kit/knobs.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
-import { callOutcomes } from '../kit/outcome/calls.ts';
-import { boGetsThePage, callsInTime, customerLeaves } from './checks.ts';
+import { callsAndCustomers, getsThePage, inTime, luckyCall, workIsDone } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
-import { call, customer, kazoo, shop, storyLanes } from './lanes.ts';
+import { lanes, shop } from './lanes.ts';
 import { patient, read, withDeadline } from './layers.ts';
+import { lastFirstReturn, pool, poolEndMs, poolNumbers, poolStarts, poolWorkers, slowLists } from './pool.ts';
 import { workers, workerStarts } from './workers.ts';
 
 const knobs = {
   deadlineMs: ms('The deadline', 500, { min: 100, max: 20_000, step: 100 }),
   sessionTimeoutMs: sessionTimeoutKnob,
-  downMs: ms('Silence before Bo comes', 0, { min: 0, max: 20_000, step: 500 }),
+  downMs: ms('Silence before the first call', 0, { min: 0, max: 20_000, step: 500 }),
   outageMs: ms('The network stays down for', 30_000, { min: 0, max: 30_000, step: 500 }),
-  patienceMs: ms('Bo leaves after', 3000, { min: 1000, max: 30_000, step: 500 }),
+  patienceMs: ms('A customer leaves after', 3000, { min: 1000, max: 30_000, step: 500 }),
+  workers: {
+    ...count('Workers (0: only Ana’s shop)', 0, { min: 0, max: 36 }, 'workers'),
+    plainLabel: 'Workers',
+    needs: 'workers',
+  },
+  backOffMs: { ...ms('Average sleep', 8000, { min: 500, max: 60_000, step: 500 }), needs: 'workers' },
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
@@ -39,18 +47,34 @@ const shopping =
 
 const withTimeout = shopping((below, knobs) => withDeadline()(patient(below, knobs), knobs));
 
+type Cast = (knobs: Knobs, place: { servers: number }) => Actors;
+
+/** Every variant's code can run in two systems: in Ana's shop, or with `workers`, in the story's pool. */
+function shopOrPool(inShop: Cast, inPool: Cast): Cast {
+  return (knobs, place) => (knobs.workers > 0 ? inPool : inShop)(knobs, place);
+}
+
+function startsOr(inShop: (knobs: Knobs) => Record<string, number>): typeof inShop {
+  return (knobs) => (knobs.workers > 0 ? poolStarts(knobs.workers, comesMs(knobs)) : inShop(knobs));
+}
+
+const timingOut = shopOrPool(withTimeout, pool({ hasTimeout: true }));
+
 /** ZooKeeper serves ten requests a second, and Bo comes once all the workers have started. */
-const amongWorkers = (haveTimeouts: boolean) => ({
+const amongWorkers = (hasTimeout: boolean) => ({
   knobs: { outageMs: 0 },
-  ensemble: { requestMs: 100 },
-  starts: { ...workerStarts, bo: 11_000 },
-  endMs: 14_000,
+  ensemble: ({ workers }: Knobs) => (workers > 0 ? slowLists : { requestMs: 100 }),
+  starts: startsOr(() => ({ ...workerStarts, bo: 11_000 })),
+  endMs: ({ workers }: Knobs) => (workers > 0 ? poolEndMs : 14_000),
   axisMs: 14_000,
-  cast: (knobs: Knobs, place: { servers: number }): Actors => ({
-    ...withTimeout(knobs, place),
-    ...workers(haveTimeouts, place.servers),
-  }),
+  cast: shopOrPool(
+    (knobs, place) => ({ ...withTimeout(knobs, place), ...workers(hasTimeout, place.servers) }),
+    pool({ hasTimeout }),
+  ),
 });
+
+/** The story's settings. */
+const busyPool = { knobs: { workers: 30, outageMs: 0, patienceMs: 1500 }, titleKnobs: [], axisMs: poolEndMs };
 
 const secondTry: Match = (record) =>
   record.kind === 'step' && record.actor === 'ana/call' && record.event['attempt'] === 2;
@@ -63,7 +87,12 @@ const returnsAsBefore = withKnobs((record, settings) => {
   return returns(record) && isTurned('deadlineMs') && !isTurned('sessionTimeoutMs');
 });
 
-const inTime = callsInTime(shop);
+/** kazoo hangs up before the session timeout is over, so a longer call has waited without a connection. */
+const isHeld = (trace: Trace): boolean => inTime(trace).measured! > trace.header.knobs['sessionTimeoutMs']!;
+
+const firstInto = (machine: string, state: string) => ({
+  find: (trace: Trace) => stepsInto(trace, machine, state)[0],
+});
 
 export default lesson({
   id: 'kazoo-retry',
@@ -71,13 +100,17 @@ export default lesson({
   topic: 'Deadlines',
   question: 'My deadline is 0.5 s. What decides when the call returns?',
   path: 'Overload',
-  minutes: 4,
+  minutes: 5,
   knobs,
-  cast: shopping(withDeadline()),
-  starts: (knobs) => ({ bo: comesMs(knobs) }),
-  faults: ({ downMs, outageMs }, { servers }) =>
-    downMs + outageMs === 0 ? [] : cutOff('ana', servers, failsMs, failsMs + downMs + outageMs),
-  endMs: 55_000,
+  cast: shopOrPool(shopping(withDeadline()), pool()),
+  ensemble: ({ workers }) => (workers > 0 ? slowLists : {}),
+  starts: startsOr((knobs) => ({ bo: comesMs(knobs) })),
+  faults: ({ downMs, outageMs, workers }, { servers }) => {
+    if (downMs + outageMs === 0) return [];
+    const clients = workers > 0 ? poolWorkers(workers) : ['ana'];
+    return clients.flatMap((client) => cutOff(client, servers, failsMs, failsMs + downMs + outageMs));
+  },
+  endMs: ({ workers }) => (workers > 0 ? poolEndMs : 55_000),
   axisMs: 34_000,
   events: {
     'ana-asks': emits(shop, 'call'),
@@ -87,27 +120,32 @@ export default lesson({
     'second-try': secondTry,
     'bo-has-his-page': enters('bo/asker', 'answered'),
     'bo-leaves': enters('bo/asker', 'gone'),
+    'every-call-returns': { find: lastFirstReturn },
+    'held-until-the-end': { find: (trace) => (isHeld(trace) ? faultRecordsOf(trace).at(-1) : undefined) },
+    'a-worker-backs-off': firstInto('poller', 'backingOff'),
+    'a-customer-leaves': firstInto('asker', 'gone'),
   },
   timedFaults: {
     cut: { label: 'The network is silent', apply: ({ forMs }) => ({ knobs: { outageMs: forMs } }) },
   },
   conditions: {
-    'beats-short-session': (_trace, _timing, runOf) => boGetsThePage(runOf('session')).verdict === 'broken',
+    held: isHeld,
+    'beats-short-session': (_trace, _timing, runOf) => isHeld(runOf('session')),
+    'less-work': (trace, _timing, runOf) => poolNumbers.tasks(trace) < 0.7 * poolNumbers.tasks(runOf('overloaded')),
   },
-  numbers: { tookMs: (trace) => inTime(trace).measured! },
-  scene: { sessions: [] },
-  lanes: [network('ana'), kazoo, call, customer],
-  storyLanes,
+  numbers: { ...poolNumbers, tookMs: (trace) => inTime(trace).measured! },
+  scene: { sessions: [], hides: ['shop'], cluster: 'customer', drawing: { name: 'worker-pool' } },
+  lanes,
   remedies: {
     'no-retries': {
       title: 'No retries at all',
       summary: 'Every dropped connection is an error.',
-      cast: shopping(withDeadline({ max_tries: 0 })),
+      cast: shopOrPool(shopping(withDeadline({ max_tries: 0 })), pool({ retries: false })),
     },
     each: {
       title: 'A timeout on the call itself',
       summary: 'ZooKeeper may still carry out a call that timed out.',
-      cast: withTimeout,
+      cast: timingOut,
     },
     sooner: {
       title: 'A shorter deadline: 0.1 s',
@@ -121,6 +159,17 @@ export default lesson({
     },
   },
   variants: {
+    pool: {
+      title: 'A pool of workers with a retry deadline',
+      summary: 'They back off after an error, but a slow answer isn’t one.',
+      ...busyPool,
+    },
+    'pool-timeout': {
+      title: 'A pool of workers with a timeout on each call',
+      summary: 'A worker that backs off does no work.',
+      ...busyPool,
+      cast: timingOut,
+    },
     'long-session': {
       title: 'Session timeout: 30 s',
       summary: 'The session survives longer outages, and the call hangs three times as long.',
@@ -147,35 +196,41 @@ export default lesson({
       ...amongWorkers(true),
     },
   },
-  danger: { outageMs: [50, 30_000, 'low'], downMs: [0, 10_000] },
+  danger: { workers: [8, 36], outageMs: [0, 0], patienceMs: [1500, 1500] },
   calm: { outageMs: 0 },
-  names: { '/': 'the products' },
+  names: { '/': 'the products', customer: 'the customers' },
   onlookers: ['bo'],
-  outcome: [callOutcomes(/^ana\/(fallback|poller)$/, 'deadlineMs'), customerLeaves],
+  outcome: [callsAndCustomers, luckyCall],
+  work: workIsDone,
   goal: 'gets-the-page',
+  alsoScored: 'in-time',
   inTime,
-  outcomes: { well: 'in time', late: 'overdue', harm: 'Bo left' },
+  outcomes: { well: 'in time', late: 'overdue', harm: 'too slow' },
   claims: {
     overdue: {
-      statement: 'The call goes on for more than 0.1 s after its deadline.',
+      statement: 'A call goes on for more than 0.1 s after its deadline.',
       check: reached(inTime),
-      of: ['as-written', 'no-retries', 'sooner', 'session', 'long-session', 'same-outage', 'later'],
+      of: ['as-written', 'no-retries', 'sooner', 'session', 'long-session', 'same-outage', 'later', 'pool'],
     },
     'loses-the-customer': {
-      statement: 'Bo leaves before he has his page.',
-      check: reached(boGetsThePage),
-      of: ['as-written', 'no-retries', 'sooner', 'long-session', 'same-outage', 'later'],
+      statement: 'A customer leaves without a page.',
+      check: reached(getsThePage),
+      of: ['as-written', 'no-retries', 'sooner', 'long-session', 'same-outage', 'later', 'pool'],
     },
-    'in-time': { statement: 'The call ends at most 0.1 s after its deadline.', check: inTime, of: ['each'] },
+    'in-time': {
+      statement: 'Every call ends at most 0.1 s after its deadline.',
+      check: inTime,
+      of: ['each', 'pool-timeout'],
+    },
     'gets-the-page': {
-      statement: 'Bo gets his page before he leaves.',
-      check: boGetsThePage,
-      of: ['each', 'overloaded', 'backs-off'],
+      statement: 'Every customer gets a page before leaving.',
+      check: getsThePage,
+      of: ['each', 'overloaded', 'backs-off', 'pool-timeout'],
     },
   },
   earlier,
   sources: [
-    'kazoo issue #62: a time limit for calls (closed: “KazooRetry now supports deadlines”)',
+    'kazoo issue #62, “allow timeout on API calls for pro-active backoff?”',
     'kazoo 2.8.0: KazooRetry.__call__, KazooClient._call, ConnectionHandler.zk_loop',
   ],
 });

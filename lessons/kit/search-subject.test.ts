@@ -21,6 +21,7 @@ test(
       ['stale-read/changed-after-sync', 'bo acts on version 0 after version 1 was confirmed'],
       ['build-a-lock/looks-once', 'ana still believes it holds the lock when cleo takes it'],
       ['which-lock/redis-slow', 'a report takes a write by an earlier holder after one by a later, with Redis'],
+      ['kazoo-retry/pool', '9 of 16 customers leave without a page'],
       ['retry-storm/agent', '0 of the last 44 questions are answered'],
       ['retry-storm/agent-mended', '0 of the last 44 questions are answered'],
       ['idempotency/bank-only', 'the order is shipped 3 times'],

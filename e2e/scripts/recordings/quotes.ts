@@ -32,9 +32,9 @@ const inTurn: QuoteRule[] = [
   anaReleases,
   ['bo', create, 'Only then does Bo take it'],
 ];
-const outage: QuoteRule[] = [
-  ['ana', connection, 'Ana connects'],
-  ['ana', expiry, 'The server has heard nothing from her since'],
+const polling: QuoteRule[] = [
+  ['worker-30', listing, 'The last worker’s first read, after a queue that we add to slow the server'],
+  ['shop', listing, 'The shop’s next read'],
 ];
 
 /** By lesson and variant. The other lessons need control of the server, or have a run that doesn't use it. */
@@ -86,7 +86,7 @@ export const quoteRules: Record<string, Record<string, QuoteRule[]>> = {
   'two-holders': { 'as-written': takeover, corrected: takeover },
   'runs-twice': { 'as-written': inTurn, keyed: inTurn },
   'leader-election': { numbered: takeover, announced: takeover },
-  'kazoo-retry': { 'as-written': outage, each: outage },
+  'kazoo-retry': { pool: polling, 'pool-timeout': polling },
 };
 
 /** Empty fields, counters and the client's address. */

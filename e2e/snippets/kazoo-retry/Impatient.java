@@ -12,13 +12,13 @@ class Impatient extends App {
       var reply = new CompletableFuture<CuratorEvent>();
       client.getChildren()
           .inBackground((c, event) -> reply.complete(event))
-          .forPath("/products");
+          .forPath("/tasks");
       try {
         var event = reply.get(500, MILLISECONDS);
-        if (event.getResultCode() == 0) show(event.getChildren());
-        else showLastList();
+        if (event.getResultCode() == 0) workOn(event.getChildren());
+        else backOff();
       } catch (TimeoutException late) {
-        showLastList();
+        backOff(); // a long sleep, with jitter
       }
       // endregion
     }

@@ -1,4 +1,4 @@
-from app import HOSTS, SESSION_S, show, show_last_list
+from app import HOSTS, SESSION_S, back_off, work_on
 from kazoo.client import KazooClient
 from kazoo.handlers.threading import KazooTimeoutError
 from kazoo.retry import RetryFailedError
@@ -8,17 +8,17 @@ zk = KazooClient(HOSTS, timeout=SESSION_S,
     connection_retry={"max_tries": -1},  # reconnect for ever
     command_retry={"max_tries": 3})  # only for zk.retry()
 
-def list_products():
-    return zk.get_children_async("/products").get(timeout=0.5)
+def get_tasks():
+    return zk.get_children_async("/tasks").get(timeout=0.5)
 
-def show_page():
+def poll():
     try:
-        show(zk.retry(list_products))
+        work_on(zk.retry(get_tasks))
     except (KazooTimeoutError, RetryFailedError):
-        show_last_list()
+        back_off()  # a long sleep, with jitter
 # endregion
 
 
 zk.start()
 while True:
-    show_page()
+    poll()

@@ -2,8 +2,8 @@ import { setTimeout } from 'node:timers/promises';
 import { connect } from 'zootrope/client';
 import {
   hosts,
-  show,
-  showLastList,
+  workOn,
+  backOff,
   timeoutMs,
 } from '../zookeeper/app.ts';
 
@@ -11,11 +11,11 @@ const zk = await connect(hosts, { timeoutMs });
 
 for (;;) {
   // region
-  const products = await Promise.race([
-    zk.getChildren('/products').catch(() => null),
+  const tasks = await Promise.race([
+    zk.getChildren('/tasks').catch(() => null),
     setTimeout(500, null), // from node:timers/promises
   ]);
-  if (products === null) await showLastList();
-  else await show(products);
+  if (tasks === null) await backOff(); // long, with jitter
+  else await workOn(tasks);
   // endregion
 }

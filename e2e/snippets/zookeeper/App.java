@@ -66,12 +66,12 @@ class App {
     say("sends " + prices + " " + epoch);
   }
 
-  static void showLastList() throws InterruptedException {
-    ask("falls back");
+  static void backOff() throws InterruptedException {
+    ask("backs off");
   }
 
-  static void show(List<String> products) throws InterruptedException {
-    ask("shows " + String.join(" ", products));
+  static void workOn(List<String> tasks) throws InterruptedException {
+    ask("works on " + String.join(" ", tasks));
   }
 
   static String pack(byte[] order) throws InterruptedException {

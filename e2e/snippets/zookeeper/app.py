@@ -51,12 +51,12 @@ def send(prices: str, epoch: int) -> None:
     say("sends", prices, epoch)
 
 
-def show_last_list() -> None:
-    ask("falls back")
+def back_off() -> None:
+    ask("backs off")
 
 
-def show(products: list[str]) -> None:
-    ask("shows", *products)
+def work_on(tasks: list[str]) -> None:
+    ask("works on", *tasks)
 
 
 def pack(order: bytes) -> str:

@@ -28,8 +28,8 @@ export const log = (what: string): void => void say(`logs ${what}`);
 export const announce = (epoch: number): Promise<string> => ask(`announces ${epoch}`);
 export const nextPrices = (): Promise<string> => ask('calculates');
 export const send = (prices: string, epoch: number): Promise<void> => say(`sends ${prices} ${epoch}`);
-export const showLastList = (): Promise<string> => ask('falls back');
-export const show = (products: string[]): Promise<string> => ask(`shows ${products.join(' ')}`);
+export const backOff = (): Promise<string> => ask('backs off');
+export const workOn = (tasks: string[]): Promise<string> => ask(`works on ${tasks.join(' ')}`);
 export const pack = (order: Buffer | null): Promise<string> =>
   ask(`packs for ${String(order)}`).then(() => String(order));
 export const markedShipped = (order: Buffer | null): string => `${String(order)}, shipped`;

@@ -4,12 +4,12 @@ import { until, type Program } from './program.ts';
 import { briefMs, type Trial } from './trial.ts';
 
 export const kazooRetry: Trial = async ({ zk, start }) => {
-  await zk.create('/products');
-  await zk.create('/products/teapot');
+  await zk.create('/tasks');
+  await zk.create('/tasks/resize');
   const ana = await start();
   await ana.network.stalls('getChildren');
-  await rulesOut('the call never ends', () => ana.says('falls back'));
-  expect(ana.said).toEqual(['falls back']);
+  await rulesOut('the call never ends', () => ana.says('backs off'));
+  expect(ana.said).toEqual(['backs off']);
   // Nothing has retried the call.
   expect(ana.network.sent.filter(({ op }) => op === 'getChildren')).toHaveLength(1);
 
@@ -20,10 +20,10 @@ export const kazooRetry: Trial = async ({ zk, start }) => {
     ana.answer();
     await until(() => ana.said.length === calls);
   }
-  expect(ana.said).toEqual(['falls back', 'falls back', 'falls back']);
+  expect(ana.said).toEqual(['backs off', 'backs off', 'backs off']);
 
   ana.network.comesBack();
-  expect(await ana.goesOnUntil('shows')).toBe('teapot');
+  expect(await ana.goesOnUntil('works on')).toBe('resize');
 };
 
 export const thunderingHerd: Trial = async ({ zk, start }) => {

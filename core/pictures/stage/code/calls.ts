@@ -410,7 +410,8 @@ function missedDeadline(program: Program, deadlineMs: number): Instant | undefin
 }
 
 export function pollerCode(program: Program): Lines {
-  const { calls, workMs, backOffMs } = inputOf(program.own, 'poller') as PollerInput;
+  const { calls, workMs } = inputOf(program.own, 'poller') as PollerInput;
+  if (!isLimit(calls) && addressOf(program.own, 'kazooRetry')) return poolWorkerCode(program);
   const { start, wait } = addressOf(program.own, 'kazooRetry')
     ? { start: false as const, wait: ['retry(read)'] }
     : kazooCall(program, 'poller');
@@ -418,9 +419,33 @@ export function pollerCode(program: Program): Lines {
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
     start,
     { text: wait.map((call) => `  try: ${call}`), at: ['poller:asking'] },
-    { text: `  except Exception: sleep(${seconds(backOffMs)})`, at: ['poller:backingOff'] },
+    backOffLine(program),
     { text: `  else: work(${seconds(workMs)})`, at: ['poller:working'] },
   ];
+}
+
+/** The loop inside `KazooRetry`, and under it the loop of a worker that calls it. */
+function poolWorkerCode(program: Program): Lines {
+  const { totalCalls, deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
+  const { start, wait } = kazooCall(program, 'kazooRetry');
+  const flaw = () => (start ? undefined : blameAt(missedDeadline(program, deadlineMs), 'no timeout'));
+  const givesUp = totalCalls === 1 ? 'raise  # no retries' : `if past_deadline(${seconds(deadlineMs)}): raise`;
+  return [
+    { text: 'def get_tasks():  # KazooRetry, sketched' },
+    { text: '  while True:' },
+    ...indented([start, { text: wait.map((call) => `  try: return ${call}`), at: ['poller:asking'], flaw }]),
+    { text: '    except ConnectionLoss:' },
+    { text: `      ${givesUp}` },
+    { text: 'while True:  # each worker' },
+    { text: '  try: work(get_tasks())', at: ['poller:working'] },
+    backOffLine(program),
+  ];
+}
+
+function backOffLine({ own }: Program): Line {
+  const { backOffMs, jitters } = inputOf(own, 'poller') as PollerInput;
+  const time = jitters ? `uniform(${seconds(0.5 * backOffMs)}, ${seconds(1.5 * backOffMs)})` : seconds(backOffMs);
+  return { text: `  except Exception: sleep(${time})`, at: states('poller', 'drawing backingOff') };
 }
 
 export function timeoutCode(program: Program): Lines {

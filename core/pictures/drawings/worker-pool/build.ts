@@ -1,0 +1,83 @@
+import { isAnswered, requestsIn } from '../../../analysis/facts/calls.ts';
+import { faultIntervals } from '../../../analysis/facts/faults.ts';
+import { type ListRequest, listRequests } from '../../../analysis/facts/list-requests.ts';
+import { type Interval, isInState, stepsOf } from '../../../analysis/facts/steps.ts';
+import { numberOf } from '../../../trace/fields.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
+import type { Trace } from '../../../trace/record.ts';
+import { addressesOf, inputOf } from '../../stage/code/listing.ts';
+import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
+import type { Run } from '../../stage/run.ts';
+import { type Customer, isDuring, type PoolWorker, type QueuedRead, type StageWorkerPool } from './data.ts';
+
+const boxes: StageWorkerPool['boxes'] = { workers: 'workers', zookeeper: 'zookeeper', customers: 'customer' };
+
+const builder: DrawingBuilder<StageWorkerPool> = {
+  needsOnlyPlayedPart: true,
+  isForSomeRuns: true,
+  stream(stage, run, _options, speed) {
+    const isDrawable = Object.values(boxes).every((id) => stage.boxes.some((box) => box.id === id));
+    const data = isDrawable ? poolOf(run) : undefined;
+    // It draws its own calls.
+    return data && { stage: { ...stage, flights: [], clock: { speed, stretches: [] } }, data };
+  },
+};
+export default builder;
+
+/** @returns undefined unless the workers poll through kazoo's retry. */
+function poolOf({ actors, trace }: Run): StageWorkerPool | undefined {
+  const names = addressesOf(actors, 'poller').map(participantOf);
+  const askers = addressesOf(actors, 'asker');
+  const retry = actors[`${names[0]}/retry`];
+  if (retry?.machine.id !== 'kazooRetry') return undefined;
+  const workers = names.map((name) => workerOf(trace, name));
+  const customers = askers.flatMap((address) => customerOf(trace, address));
+  const [outage] = faultIntervals(trace, 'partition', names[0]!);
+  return {
+    boxes,
+    workers,
+    queue: listRequests(trace).map((request) => queuedRead(request, names, { workers, customers })),
+    customers,
+    deadlineMs: numberOf(retry.input, 'deadlineMs')!,
+    timeoutMs: numberOf(inputOf(actors, 'callTimeout'), 'totalMs'),
+    hangUpMs: (2 / 3) * numberOf(actors[`${names[0]}/session`]!.input, 'timeoutMs')!,
+    outage: outage && { fromMs: outage.fromMs, toMs: outage.toMs },
+  };
+}
+
+function workerOf(trace: Trace, name: string): PoolWorker {
+  const calls = requestsIn(stepsOf(trace, `${name}/poller`));
+  const disconnected: Interval[] = [];
+  for (const { atMs, from, to } of stepsOf(trace, `${name}/session`)) {
+    const wasConnected = from !== null && isInState(from, 'connected');
+    const isConnected = isInState(to, 'connected');
+    if (wasConnected && !isConnected) disconnected.push({ fromMs: atMs, toMs: Infinity });
+    else if (isConnected && !wasConnected && disconnected.length > 0) disconnected.at(-1)!.toMs = atMs;
+  }
+  return {
+    calls: calls.map((call) => ({ fromMs: call.fromMs, toMs: call.toMs, isAnswered: isAnswered(call) })),
+    disconnected,
+  };
+}
+
+function customerOf(trace: Trace, address: string): Customer[] {
+  const steps = stepsOf(trace, address);
+  const came = steps.find(({ to }) => to === 'waiting');
+  const end = steps.find(({ from, to }) => from === 'waiting' && to !== 'waiting');
+  return came ? [{ fromMs: came.atMs, toMs: end?.atMs ?? Infinity, isServed: end?.to === 'answered' }] : [];
+}
+
+/** A request that is no worker's is for the latest customer. */
+function queuedRead(
+  { client, sentMs, fromMs, toMs }: ListRequest,
+  names: readonly string[],
+  { workers, customers }: Pick<StageWorkerPool, 'workers' | 'customers'>,
+): QueuedRead {
+  const worker = names.indexOf(client);
+  if (worker >= 0) {
+    const call = workers[worker]!.calls.find((own) => isDuring(own, sentMs));
+    return { fromMs, toMs, of: 'workers', index: worker, abandonedMs: call?.toMs ?? sentMs };
+  }
+  const index = customers.findLastIndex((customer) => customer.fromMs <= sentMs);
+  return { fromMs, toMs, of: 'customers', index, abandonedMs: Infinity };
+}

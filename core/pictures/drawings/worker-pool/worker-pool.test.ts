@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import lesson from '../../../../lessons/kazoo-retry/lesson.ts';
+import { runOf } from '../../../../lessons/kit/fixtures/means.ts';
+import { storyStage } from '../../../../lessons/kit/story-stage.ts';
+import type { Knobs } from '../../../trace/record.ts';
+import { countCustomers, countWorkers, queueAt, rowAt, type StageWorkerPool, tasksAt } from './data.ts';
+
+const endMs = 18_100;
+
+function poolOf(variant: string, knobs: Knobs = {}): StageWorkerPool | undefined {
+  const trace = runOf(lesson, variant, lesson.seed, knobs);
+  return storyStage(lesson, trace, { speed: 1 }).drawing?.data as StageWorkerPool | undefined;
+}
+
+test('with only a deadline, nobody backs off, and every waiting worker has a read in the queue', () => {
+  const pool = poolOf('pool')!;
+  const reads = queueAt(pool, endMs).filter(({ of }) => of === 'workers');
+  expect(countWorkers(pool, 'backs off', endMs)).toBe(0);
+  expect(reads.length).toBeGreaterThan(20);
+  expect(reads).toHaveLength(countWorkers(pool, 'waits', endMs));
+});
+
+test('it counts what the story quotes', () => {
+  const trace = runOf(lesson, 'pool');
+  const pool = poolOf('pool')!;
+  const quoted = ['tasks', 'left'].map((id) => lesson.story.numbers[id]!(trace, undefined));
+  expect([tasksAt(pool, endMs), countCustomers(pool, 'left', endMs)]).toEqual(quoted);
+});
+
+test('a read that has timed out stays in the queue', () => {
+  const abandoned = queueAt(poolOf('pool-timeout', { backOffMs: 1000 })!, endMs).filter(
+    ({ abandonedMs }) => abandonedMs <= endMs,
+  );
+  expect(abandoned.length).toBeGreaterThan(50);
+});
+
+test('a call without a connection waits, and is in no queue', () => {
+  const pool = poolOf('session', { workers: 5, downMs: 4000, outageMs: 8000 })!;
+  expect(pool.workers.map((worker) => rowAt(worker, 12_000)?.activity)).toEqual(Array(5).fill('waits'));
+  expect(pool.workers.every(({ disconnected }) => disconnected[0]!.fromMs < 5000)).toBe(true);
+  expect(queueAt(pool, 12_000).filter(({ of }) => of === 'workers')).toEqual([]);
+});
+
+test('a run without a pool gets plain boxes', () => {
+  expect([poolOf('as-written'), poolOf('overloaded'), poolOf('pool', { workers: 2 })]).toEqual(
+    Array(3).fill(undefined),
+  );
+});
