@@ -144,6 +144,7 @@ const replaced: Readonly<Record<string, string>> = {
   register: 'quorumAsWritten',
   editor: 'clock',
   checkingHolder: 'lockHolder',
+  'versioned-replica': 'stamped-replica',
   callTimeout: 'idempotencyAsWritten',
 };
 

@@ -19,6 +19,7 @@ import { relayCode } from './own-code.ts';
 import { cacheCode } from './cache.ts';
 import { idempotencyCode } from './policies.ts';
 import { quorumReadCode, registerCode, rollbackCode, sagaCode } from './quorums.ts';
+import { stampedReplicaCode, versionedReplicaCode } from './replicas.ts';
 import { appenderCode, clockCode, editorCode, orderCode } from './stores.ts';
 import {
   followerCode,
@@ -59,6 +60,8 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   order: orderCode,
   clock: clockCode,
   editor: editorCode,
+  'stamped-replica': stampedReplicaCode,
+  'versioned-replica': versionedReplicaCode,
   quorumAsWritten: rollbackCode,
   saga: sagaCode,
   register: registerCode,

@@ -26,6 +26,7 @@ const purposes: readonly (readonly [machines: readonly string[], purpose: string
   [leaseMachines, 'take turns with a lease', 'lease'],
   [['follower', 'reader', 'writer'], 'share a value'],
   [['registrar', 'lookup'], 'find each other through a registry'],
+  [['stamped-replica', 'versioned-replica'], 'each keep a copy of one value'],
   [['log'], 'keep one log together'],
 ];
 
@@ -108,7 +109,9 @@ function valueEnding(cast: StageCast): string | undefined {
 }
 
 function storeEnding(cast: StageCast): string | undefined {
-  const [store] = [...cast.addressesOf('stamped-store'), ...cast.addressesOf('versioned-store')];
+  const [store] = ['stamped-store', 'versioned-store', 'stamped-replica', 'versioned-replica'].flatMap((machine) =>
+    cast.addressesOf(machine),
+  );
   const kept = store === undefined ? undefined : effectsIn(stepsOf(cast.run.trace, store), 'kept').at(-1)?.effect;
   if (!kept) return undefined;
   const values = Array.isArray(kept['stored']) ? kept['stored'] : [kept['id']];

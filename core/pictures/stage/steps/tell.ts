@@ -9,6 +9,7 @@ import { callTeller } from './tell-calls.ts';
 import { electionTeller, faultTeller, tellCue } from './tell-faults.ts';
 import { effectTeller, tellState } from './tell-machines.ts';
 import { heldTransfers, tellLoss, withDelay } from './tell-network.ts';
+import { replicaTeller } from './tell-replicas.ts';
 import { postTeller } from './tell-posts.ts';
 import { withProgram } from './tell-programs.ts';
 import { expiryTeller, hangTeller, sessionTeller } from './tell-sessions.ts';
@@ -69,6 +70,7 @@ function tellerOf(cast: StageCast, episodes: Episodes): Teller {
   const [elections, sessions] = [electionTeller(cast), sessionTeller(cast, episodes)];
   const [znodes, calls] = [znodeTeller(cast, episodes), callTeller(cast)];
   const [effects, posts] = [effectTeller(cast), postTeller(cast)];
+  const replicas = replicaTeller(cast);
   const hangs = hangTeller(cast, episodes);
   const hasZooKeeper = cast.boxes.some(({ kind }) => kind === 'zookeeper');
   return (episode) => {
@@ -78,7 +80,13 @@ function tellerOf(cast: StageCast, episodes: Episodes): Teller {
     const election = hasZooKeeper ? elections(episode) : undefined;
     const session = hasZooKeeper ? sessions(episode) : undefined;
     const znode = hasZooKeeper ? znodes(episode) : undefined;
-    const outer = expiries(episode) ?? hangs(episode) ?? fault ?? tellLoss(cast, episode) ?? tellCue(cast, episode);
+    const outer =
+      expiries(episode) ??
+      hangs(episode) ??
+      fault ??
+      tellLoss(cast, episode) ??
+      replicas(episode) ??
+      tellCue(cast, episode);
     const ofZooKeeper = session ?? (znode === untold ? undefined : znode) ?? election;
     if (!outer && ofZooKeeper && call && call !== untold) return joined(cast, ofZooKeeper, call);
     const { received, sent } = episode;
