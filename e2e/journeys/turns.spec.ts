@@ -225,7 +225,7 @@ test('the thing that a goal names takes the drag, by mouse and by touch', async 
   await page.mouse.down();
   await page.mouse.move(at(85).x, at(85).y);
   await page.mouse.up();
-  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
+  await expect(reply(page)).toContainText('wins, by luck');
   const browser = await page.context().newCDPSession(page);
   await browser.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [at(85)] });
   await browser.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [at(0)] });

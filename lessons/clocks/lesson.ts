@@ -1,3 +1,4 @@
+import type { Check } from '../../core/analysis/check/verdict.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { hybridCorrected } from '../../core/machines/clock/hybrid-clock.ts';
 import { clockNodeMachine } from '../../core/machines/clock/node.ts';
@@ -6,16 +7,21 @@ import { trueClock } from '../../core/machines/clock/clocks.ts';
 import { editorMachine } from '../../core/machines/clock/editor.ts';
 import { versionedStoreMachine } from '../../core/machines/clock/versioned-store.ts';
 import { warehouseMachine } from '../../core/machines/clock/warehouse.ts';
+import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
 import type { Cue } from '../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../kit/knobs.ts';
 import { lesson, type Lesson } from '../kit/lesson.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
+import { luck } from '../kit/outcome/work.ts';
 import { emits, enters, hears, last, withKnobs } from '../kit/story/events.ts';
 import { parcel, saved, stampedValue } from './lanes.ts';
 import { lastWriteKept, replacedBy, ships, parcelFate, lastWrite, store, warehouse } from './checks.ts';
 import { earlierOf } from './earlier/edition.ts';
-
-const anaWritesAtMs = 5000;
-const [byLooking, onThePhone] = [0, 1];
+import { anaWritesAtMs, byLooking, type Edits, onThePhone, skewMs } from './edits.ts';
+import { whyLucky } from './luck.ts';
+import { lagMs, replicaEdits, stampedReplicas, versionedReplicas } from './replicas/cast.ts';
+import { boWaitsMs, correctionLost, hadSeenTheTypo, hasReplicas, lastSave, lastSaveKept } from './replicas/checks.ts';
+import { clerkLane, replicaLane } from './replicas/lanes.ts';
 
 interface Clocks {
   /** Divides the error of Bo’s clock. */
@@ -25,11 +31,6 @@ interface Clocks {
 }
 
 const shipping: Actors = { [warehouse]: { machine: warehouseMachine, input: { name: warehouse, store } } };
-
-type Edits = Record<'writesAtMs' | 'stampedMs' | 'hears', number>;
-
-/** How far ahead Bo's clock is. */
-const skewMs = ({ stampedMs, writesAtMs }: Edits) => stampedMs - writesAtMs;
 
 /** When Bo learns of the typo. */
 const learnsAtMs = ({ writesAtMs }: Edits) => (anaWritesAtMs + writesAtMs) / 2;
@@ -87,6 +88,25 @@ const versioned = {
 const earlier = (to: string, writes: number): Cue[] =>
   Array.from({ length: writes }, (_, i) => ({ atMs: 1000 + i * 10, to, event: { type: 'write', id: `${to}-${i}` } }));
 
+/** What the story's variants share. The parcel leaves late enough for a save that is refused once. */
+const onReplicas = {
+  script: replicaEdits,
+  knobs: { shipsAfterMs: 3500 },
+  titleKnobs: [],
+  axisMs: 12_000,
+};
+
+/** The story runs on two replicas, and the other variants on one database. */
+function checkOf(ofDatabase: Check, ofReplicas: Check): Check {
+  return (trace) => (hasReplicas(trace) ? ofReplicas : ofDatabase)(trace);
+}
+
+function laneOf(ofDatabase: LaneOf | undefined, ofReplicas: LaneOf | undefined): LaneOf {
+  return (run) => (hasReplicas(run.trace) ? ofReplicas : ofDatabase)?.(run);
+}
+
+const lastWriteFate: OutcomeReader = (trace, judged) => (hasReplicas(trace) ? lastSave : lastWrite)(trace, judged);
+
 const today = lesson({
   id: 'clocks',
   title: 'Clocks',
@@ -106,7 +126,12 @@ const today = lesson({
   cast: servers('wall'),
   script: (knobs) => [...earlier('ana', knobs.anasWrites), ...earlier('bo', knobs.bosWrites), ...edits(knobs)],
   axisMs: 12_000,
-  scene: { writes: { ana: '21 Elm St', bo: '12 Elm St' } },
+  scene: {
+    writes: { ana: '21 Elm St', bo: '12 Elm St' },
+    drawing: { name: 'two-replicas' },
+    // East runs the same code as West.
+    code: ['ana', 'bo', 'west'],
+  },
   events: {
     'ana-writes': hears('ana', 'say'),
     'typo-arrives': emits(store, 'kept'),
@@ -118,14 +143,44 @@ const today = lesson({
     'parcel-waits': enters(warehouse, 'undecided'),
     'parcel-leaves': enters(warehouse, 'shipped'),
     'bo-is-ahead': withKnobs((record, knobs) => hears('bo', 'say')(record) && knobs['stampedMs']! > record.atMs),
+    'ana-saves': hears('ana/clerk', 'enter'),
+    'bo-saves': hears('bo/clerk', 'enter'),
+    'west-gets-the-typo': hears('west/db', 'copy'),
+    'east-gets-the-correction': hears('east/db', 'copy'),
+    'parcel-arrives': hears(warehouse, 'delivered'),
+  },
+  timedFaults: {
+    cut: {
+      label: 'The link is down',
+      apply: ({ fromMs, forMs }) => ({
+        decisions: [
+          { type: 'fault', fault: { type: 'partition', between: ['west', 'east'], fromMs, toMs: fromMs + forMs } },
+        ],
+      }),
+    },
   },
   conditions: {
     tie: ({ header }) => header.knobs['stampedMs'] === anaWritesAtMs,
     'far-behind': ({ header }) => header.knobs['stampedMs']! < anaWritesAtMs,
-    phoned: ({ header }) => header.knobs['hears'] === onThePhone,
     slow: ({ header }) => header.knobs['stampedMs']! < header.knobs['writesAtMs']!,
+    fast: ({ header }) => header.knobs['stampedMs']! > header.knobs['writesAtMs']!,
+    'had-seen': hadSeenTheTypo,
+    'long-wait': (trace) => boWaitsMs(trace) > 3000,
   },
-  lanes: [saved('ana'), saved('bo'), stampedValue, parcel],
+  numbers: {
+    lagMs: () => lagMs,
+    slowMs: ({ header }) => header.knobs['writesAtMs']! - header.knobs['stampedMs']!,
+    fastMs: ({ header }) => header.knobs['stampedMs']! - header.knobs['writesAtMs']!,
+    waitMs: boWaitsMs,
+  },
+  lanes: [
+    laneOf(saved('ana'), clerkLane('ana')),
+    laneOf(undefined, replicaLane('east')),
+    laneOf(undefined, replicaLane('west')),
+    laneOf(saved('bo'), clerkLane('bo')),
+    laneOf(stampedValue, undefined),
+    parcel,
+  ],
   remedies: {
     accurate: {
       title: 'Clocks twenty times as good',
@@ -147,8 +202,46 @@ const today = lesson({
       summary: 'Unless Bo has read Ana’s write, someone has to choose.',
       cast: servers('vector'),
     },
+    'replicas-accurate': {
+      title: 'Two replicas: clocks ten times as good',
+      summary: 'Somebody has to keep them that good, on every server.',
+      cast: stampedReplicas('wall', 10),
+      ...onReplicas,
+    },
+    'replicas-hybrid': {
+      title: 'Two replicas: a hybrid clock',
+      summary: 'One fast clock drags everybody’s stamps forward.',
+      cast: stampedReplicas('hybrid'),
+      ...onReplicas,
+    },
+    'replicas-versioned': {
+      title: 'Two replicas: compare-and-set',
+      summary: 'Bo has to wait for East.',
+      cast: versionedReplicas,
+      ...onReplicas,
+    },
+    'replicas-vector': {
+      title: 'Two replicas: a vector clock',
+      summary: 'Somebody has to pick an address.',
+      cast: stampedReplicas('vector'),
+      ...onReplicas,
+    },
   },
   variants: {
+    replicas: {
+      title: 'Two replicas: last write wins',
+      summary: 'Each stamps its own writes by its own clock.',
+      cast: stampedReplicas('wall'),
+      ...onReplicas,
+    },
+    'replicas-hybrid-quick': {
+      title: 'Two replicas: a hybrid clock, and a quick correction',
+      summary: 'Bo saves before West has Ana’s write.',
+      cast: stampedReplicas('hybrid'),
+      ...onReplicas,
+      knobs: { ...onReplicas.knobs, writesAtMs: 5300, stampedMs: 1300 },
+      titleKnobs: ['writesAtMs'],
+    },
     counter: {
       title: 'A Lamport clock',
       summary: 'Its stamps can’t tell the time.',
@@ -203,27 +296,30 @@ const today = lesson({
       knobs: { hears: onThePhone },
     },
   },
-  danger: {
-    hears: [byLooking, onThePhone],
-    writesAtMs: [5100, 7000, 'low'],
-    stampedMs: [0, 8000],
-    anasWrites: [0, 20],
-    bosWrites: [0, 20],
-  },
+  danger: { writesAtMs: [5100, 6500], stampedMs: [0, 6500] },
   calm: { stampedMs: 7000, writesAtMs: 7000 },
-  outcome: [lastWrite, parcelFate],
+  outcome: [lastWriteFate, parcelFate, luck(whyLucky)],
   goal: 'correction-kept',
+  work: ships,
   inTime: ships,
   outcomes: { well: 'right address', late: 'on hold', harm: 'wrong address' },
   claims: {
     'correction-lost': {
       statement: 'The correction was written last, and the typo is stored.',
-      check: replacedBy('correction', 'typo'),
-      of: ['as-written', 'program', 'hybrid-strict', 'counter-phone', 'counter-busy-phone'],
+      check: checkOf(replacedBy('correction', 'typo'), correctionLost),
+      of: [
+        'as-written',
+        'program',
+        'hybrid-strict',
+        'counter-phone',
+        'counter-busy-phone',
+        'replicas',
+        'replicas-hybrid-quick',
+      ],
     },
     'correction-kept': {
       statement: 'The write that was made last is still stored in the end.',
-      check: lastWriteKept,
+      check: checkOf(lastWriteKept, lastSaveKept),
       of: [
         'accurate',
         'corrected',
@@ -234,10 +330,15 @@ const today = lesson({
         'hybrid',
         'vector',
         'vector-phone',
+        'replicas-accurate',
+        'replicas-hybrid',
+        'replicas-versioned',
+        'replicas-vector',
       ],
     },
   },
   sources: [
+    'Distributed Systems: Hard Lessons from Production (2024)',
     'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System (1978)',
     'Kulkarni et al., Logical Physical Clocks (2014)',
     'JediBrooker/WatchShelf#61; scylladb/scylladb#10966',

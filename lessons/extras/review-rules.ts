@@ -118,6 +118,6 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
   },
   clocks: {
     check: 'Conflicting writes are settled by version, not by timestamps from different machines.',
-    why: 'With “last write wins”, a slow clock makes the newer write lose, without an error.',
+    why: 'With “last write wins”, a slow clock makes the newer write lose, without an error. A hybrid clock orders only the writes that its server has seen.',
   },
 };

@@ -104,7 +104,7 @@ export const glossary = {
   'hybrid-clock': {
     term: 'hybrid clock',
     definition:
-      'A wall clock with a counter behind it: close to the real time, and an effect is never stamped earlier than its cause.',
+      'A wall clock with a counter behind it: close to the real time, and always ahead of every stamp that its server has seen.',
     also: 'hybrid logical clock, HLC',
   },
   idempotent: {

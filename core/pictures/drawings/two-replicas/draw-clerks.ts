@@ -1,0 +1,85 @@
+import type { Tone } from '../../frame/figure/figure.ts';
+import { px } from '../../frame/figure/shape.ts';
+import { seconds } from '../../frame/stage/pen.ts';
+import {
+  arrowhead,
+  baseline,
+  centreOf,
+  drawTag,
+  fitting,
+  frameOf,
+  inset,
+  type Scene,
+  writeFitting,
+} from '../../frame/stage/scene.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import type { Clerk, Site, StageReplicas } from './data.ts';
+
+/** What the clerk's screen says, once the write is entered. */
+export function clerkStatus({ entersMs, refusedMs, savedMs }: Clerk, atMs: number): { texts: string[]; tone: Tone } {
+  const waited = seconds(Math.min(atMs, savedMs) - entersMs);
+  if (atMs >= savedMs)
+    return { texts: savedMs > entersMs ? [`“Saved” in ${waited}`, '“Saved”'] : ['“Saved”'], tone: 'holds' };
+  if (atMs >= refusedMs) return { texts: ['refused, retries', 'retries'], tone: 'waits' };
+  return { texts: [`waits ${waited}`, waited], tone: 'waits' };
+}
+
+export function drawClerk(scene: Scene, { sites }: StageReplicas, { id, clerk }: Site): void {
+  const { pen, plan, now } = scene;
+  const frame = frameOf(scene, clerk.id);
+  const [middle, y] = centreOf(frame);
+  const size = plan.isTight ? 13 : 16;
+  const pad = plan.isTight ? 5 : 10;
+  const hasEntered = now.atMs >= clerk.entersMs;
+  pen.line(hasEntered ? 'line calls' : 'wire', [middle, frame.y + frame.height], [middle, frameOf(scene, id).y]);
+  pen.rect('lit', inset(frame, 0.75), 8);
+  const place = sites.some((other) => other.clerk.entersMs < clerk.entersMs) ? '2nd' : '1st';
+  const names = hasEntered
+    ? [`${clerk.name}, ${place} at ${formatDuration(clerk.entersMs)}`, `${clerk.name}, ${place}`]
+    : [];
+  const half = frame.width / 2 - pad;
+  writeFitting(scene, [...names, clerk.name], [frame.x + pad, baseline(y, size)], {
+    look: 'strong ink',
+    size,
+    width: half,
+  });
+  if (!hasEntered) return;
+  const { texts, tone } = clerkStatus(clerk, now.atMs);
+  const right = frame.x + frame.width - pad;
+  const small = plan.isTight ? 13 : 14;
+  if (now.atMs >= clerk.lostMs)
+    drawTag(scene, fitting(['“Saved”: false', '“Saved”'], half - 4, 13), 'harm', [right, y, 'end']);
+  else if (tone === 'waits') drawTag(scene, fitting(texts, half, small), tone, [right, y, 'end'], small);
+  else
+    writeFitting(scene, texts, [right, baseline(y, small), 'end'], {
+      look: `strong ${tone}`,
+      size: small,
+      width: half,
+    });
+}
+
+/** A clerk who corrects a write before it has reached their replica must have been phoned. The call goes past both replicas. */
+export function drawPhoneCall(scene: Scene, { sites }: StageReplicas): void {
+  const { pen, plan, now } = scene;
+  const [caller, called] = [sites[0].clerk, sites[1].clerk];
+  const hasRead = sites[1].slips.some(({ isOwn, fromMs }) => !isOwn && fromMs <= called.entersMs);
+  if (hasRead || now.atMs < (caller.entersMs + called.entersMs) / 2) return;
+  const from = frameOf(scene, caller.id);
+  const left = from.x + from.width + 3;
+  const right = frameOf(scene, called.id).x - 3;
+  const [, y] = centreOf(from);
+  const reach = plan.isTight ? 5 : 7;
+  const room = plan.isTight ? 10 : 40;
+  const middle = (left + right) / 2 - 3;
+  const x = middle + (plan.isTight ? 3 : -26);
+  pen.layer();
+  pen.line('line dotted doubtful', [left, y], [middle - room, y]);
+  pen.line('line dotted doubtful', [middle + room, y], [right - 4, y]);
+  arrowhead(scene, 'fill doubtful', [left, y], [right, y], 7);
+  pen.path(
+    'line medium round doubtful',
+    `M${px(x)} ${px(y - reach)}q${px(-reach * 1.3)} ${px(reach)} 0 ${px(2 * reach)}`,
+  );
+  for (const side of [-1, 1]) pen.dot('fill doubtful', [x + 1, y + side * reach * 0.85], reach / 2);
+  if (!plan.isTight) pen.text('strong doubtful', [x + 10, y], 'phones', 14, 'start');
+}
