@@ -649,6 +649,15 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   clock: { triggers: { stop: 'it stops', restart: 'it restarts' } },
   editor: { triggers: { conflict: 'the save is refused', 'after look': 'it has seen the other edit' } },
+  clerk: {
+    triggers: {
+      enter: 'a value is entered',
+      saved: 'the replica confirms',
+      conflict: 'the save is refused',
+      'conflict [isExpected]': 'the typo is there now',
+      'after look': 'it has seen the other edit',
+    },
+  },
   warehouse: { triggers: { heard: 'the store answers', 'heard [hasSiblings]': 'two versions come back' } },
   breaker: {
     subject: 'The breaker',
