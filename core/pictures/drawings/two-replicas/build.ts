@@ -16,13 +16,13 @@ import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
 import type { Run } from '../../stage/run.ts';
 import {
   type Clerk,
-  type LinkMessage,
+  type ReplicaTraffic,
   never,
   type Parcel,
   type Site,
   type Slip,
   type StageReplicas,
-  type Comparison,
+  type WriteComparison,
 } from './data.ts';
 
 const builder: DrawingBuilder<StageReplicas> = {
@@ -122,7 +122,11 @@ function markOf({ replicas }: Reading, { stamp, replaces = 0 }: ReplicaDecision)
 }
 
 /** @param first the write that the replica already has. */
-function comparisonOf(reading: Reading, decision: ReplicaDecision, first: ReplicaDecision): Comparison | undefined {
+function comparisonOf(
+  reading: Reading,
+  decision: ReplicaDecision,
+  first: ReplicaDecision,
+): WriteComparison | undefined {
   const { step, is, stored, stamp, replaces } = decision;
   const { atMs } = step;
   if (!stamp) {
@@ -137,7 +141,7 @@ function comparisonOf(reading: Reading, decision: ReplicaDecision, first: Replic
   return { atMs, texts, tone: stored.includes(reading.writes.at(-1)!.id) ? 'holds' : 'harm' };
 }
 
-function messageOf(reading: Reading, { from, body, sentMs, passedMs, arrivedMs }: ReplicaMessage): LinkMessage {
+function messageOf(reading: Reading, { from, body, sentMs, passedMs, arrivedMs }: ReplicaMessage): ReplicaTraffic {
   const address = streetAddress(reading, writeOf(reading, textOf(body, 'id')));
   const number = address.split(' ')[0]!;
   const stamp = body['stamp'] as ReplicaStamp | undefined;

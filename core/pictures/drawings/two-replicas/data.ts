@@ -11,7 +11,7 @@
  */
 export interface StageReplicas {
   sites: [Site, Site];
-  messages: LinkMessage[];
+  messages: ReplicaTraffic[];
   /** How long a message takes between them. */
   lagMs: number;
   /** When the link is down. */
@@ -36,7 +36,7 @@ export interface Site {
   /** In the order in which they got here. */
   slips: Slip[];
   /** What it finds when a write meets what it has. */
-  comparisons: Comparison[];
+  comparisons: WriteComparison[];
 }
 
 export interface Clerk {
@@ -65,14 +65,14 @@ export interface Slip {
   goneMs: number;
 }
 
-export interface Comparison {
+export interface WriteComparison {
   atMs: number;
   /** From the longest wording to the shortest. */
   texts: string[];
   tone: 'holds' | 'waits' | 'harm';
 }
 
-export interface LinkMessage {
+export interface ReplicaTraffic {
   /** The index of the site that sends it. */
   from: number;
   texts: string[];
@@ -99,7 +99,7 @@ export function clockError({ offsetMs }: Site): string {
   return `${Math.round(Math.abs(offsetMs) / 10) / 100} s ${offsetMs < 0 ? 'slow' : 'fast'}`;
 }
 
-export function comparisonAt({ comparisons }: Site, atMs: number): Comparison | undefined {
+export function comparisonAt({ comparisons }: Site, atMs: number): WriteComparison | undefined {
   return comparisons.findLast((comparison) => comparison.atMs <= atMs);
 }
 
