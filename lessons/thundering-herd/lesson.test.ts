@@ -4,9 +4,11 @@ import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
 import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
 import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw } from '../kit/run.ts';
+import { stageFor } from '../kit/stage.ts';
 import { storyStage } from '../kit/story-stage.ts';
-import { fewClaimsFail, newTaskTaken, shop, shopIsServed } from './checks.ts';
+import { fewClaimsFail, newTaskIsClaimed, newTaskTaken, shop, shopIsServed } from './checks.ts';
 import lesson from './lesson.ts';
 
 const run = (variant: string, knobs = {}) => runOf(lesson, variant, lesson.seed, knobs);
@@ -80,4 +82,29 @@ test('in line, each worker stands behind a different one, and a task wakes two',
   const { workers } = boxesOfKind(stage, 'zookeeper')[0]!.pool!.herd!;
   expect(new Set(workers.flatMap(({ ahead }) => valueAt(ahead, instantAt(7900)) ?? [])).size).toBe(9);
   expect(describeStage(stage, instantAt(9000)).join()).toContain('4 already busy, 8 in line, 2 woken');
+});
+
+test('once the herd has claimed, the stage shows one winner and the failed claims', () => {
+  const stage = storyStage(lesson, run('all-watch', { poolSize: 14 }));
+  expect(describeStage(stage, instantAt(9000)).join()).toContain('4 already busy, 1 won, 9 too late');
+});
+
+test.each([
+  ['as-written', {}, 'Line 2 is at fault: even the taken ones'],
+  ['unclaimed', { poolSize: 30 }, 'Line 5 is at fault: polls again, forever'],
+  ['all-watch', {}, 'Line 5 is at fault: wakes all of them'],
+])('in %s with %o, the stage says: %s', (variant, knobs, says) => {
+  const trace = run(variant, knobs);
+  expect(describeStage(stageFor(lesson, trace), trace.records.at(-1)!).join()).toContain(says);
+});
+
+test('a shop that reads just before and just after the herd is lucky', () => {
+  const outcomeAt = (newTaskAtMs: number) => whatHappened(lesson, run('all-watch', { poolSize: 12, newTaskAtMs }));
+  expect(outcomeAt(8000).isHarmed).toBe(true);
+  expect(outcomeAt(8200).says).toMatch(/^The shop is lucky/);
+});
+
+test('the work is undone while nobody takes the new task', () => {
+  const found = ['slow-polling', 'one-watches'].map((variant) => newTaskIsClaimed(run(variant)).verdict);
+  expect(found).toEqual(['broken', 'holds']);
 });

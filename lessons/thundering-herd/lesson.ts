@@ -6,7 +6,9 @@ import { citedBy, hears, last, withKnobs } from '../kit/story/events.ts';
 import { allBusyMs, endMs, type Idling, pool, quietPool, starts, tasks } from './cast.ts';
 import {
   fewClaimsFail,
+  nearMiss,
   newTaskClaim,
+  newTaskIsClaimed,
   newTaskTaken,
   pageAfterNewTask,
   shop,
@@ -46,6 +48,7 @@ export default lesson({
   events: {
     'a-task-ends': (record) => entered(record, 'worker', 'working.finishing'),
     'a-claim-fails': { find: (trace) => stepsWith(trace, 'missed')[0] },
+    'last-failed-claim': { find: (trace) => stepsWith(trace, 'missed').at(-1) },
     'the-shop-fails': citedBy(shopIsServed),
     'last-failed-page': last((record) => hears(shop, 'settled')(record) && record.atMs < 19_000),
     'the-task-comes': withKnobs((record, { newTaskAtMs }) => newTaskAtMs! > 0 && record.atMs >= newTaskAtMs!),
@@ -62,6 +65,7 @@ export default lesson({
   conditions: { 'large-pool': ({ header }) => header.knobs['poolSize']! >= 18 },
   numbers: {
     idle: ({ header: { knobs } }) => knobs['poolSize']! - knobs['longTasks']!,
+    'failed-claims': (trace) => stepsWith(trace, 'missed').length,
     taskWaitMs: (trace) => inTime(trace).measured!,
   },
   axisMs: [allBusyMs, endMs],
@@ -126,8 +130,9 @@ export default lesson({
   },
   danger: { poolSize: [6, 30], longTasks: [4, 4], newTaskAtMs: [8000, 8500] },
   calm: { poolSize: 4, longTasks: 3 },
-  outcome: [neighbours, taskClaims],
+  outcome: [neighbours, nearMiss, taskClaims],
   goal: 'shop-is-served',
+  work: newTaskIsClaimed,
   inTime,
   outcomes: { well: 'no page lost', late: 'the task waits', harm: 'pages lost' },
   claims: {

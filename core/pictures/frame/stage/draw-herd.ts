@@ -5,7 +5,15 @@ import type { Point } from '../figure/sheet.ts';
 import { shareLeft, tryAt } from './parts/tries.ts';
 import { drawStrand } from './draw-wires.ts';
 import { winding } from './dot-grids.ts';
-import { type HerdLook, herdLookOf, herdTally, type HerdWorker, recentWakeUp, type StageHerd } from './herd.ts';
+import {
+  type HerdLook,
+  herdLookOf,
+  type HerdPhase,
+  herdTally,
+  type HerdWorker,
+  recentWakeUp,
+  type StageHerd,
+} from './herd.ts';
 import { distanceBetween, mix, type Pen, polar } from './pen.ts';
 import { strandsOf } from './routes.ts';
 import { arrowhead, centreOf, type Scene } from './scene.ts';
@@ -64,7 +72,7 @@ export function drawHerd(scene: Scene, crowd: CrowdBox, herd: StageHerd, seats: 
   pen.layer();
   for (const worker of herd.workers) {
     const seat = seats[worker.member]!;
-    const look = herdLookOf(worker, now);
+    const look = herdLookOf(herd, worker, now);
     const phase = valueAt(worker.phase, now);
     drawWorker(pen, look, seat, radius);
     if (look === 'woken') pen.layer();
@@ -100,7 +108,7 @@ function drawPlaceInLine(scene: Scene, worker: HerdWorker, seats: Point[], radiu
   arrowhead(scene, `fill ${hasFired ? 'calls' : 'waits'}`, from, tip, Math.max(4, radius * 0.6));
 }
 
-const dotLooks: Record<Exclude<HerdLook, 'woken'>, string> = {
+const dotLooks: Record<HerdPhase, string> = {
   busy: 'fill holds',
   asking: 'ground calls',
   asleep: 'ground waits',
@@ -109,13 +117,14 @@ const dotLooks: Record<Exclude<HerdLook, 'woken'>, string> = {
 };
 const starPoints = 8;
 
-/** One that has been woken is a star. */
+/** One that has been woken is a star. It turns green if it wins the task, and into a failed call if it doesn't. */
 function drawWorker(pen: Pen, look: HerdLook | undefined, seat: Point, radius: number): void {
-  if (look !== 'woken') return pen.dot(look ? dotLooks[look] : 'trough', seat, radius);
+  if (look === 'lost') return pen.diamond('fill harm', seat, radius * 0.6);
+  if (look !== 'woken' && look !== 'won') return pen.dot(look ? dotLooks[look] : 'trough', seat, radius);
   const corners = Array.from({ length: 2 * starPoints }, (_, corner) =>
     polar(seat, radius * (corner % 2 === 0 ? 1.2 : 0.8), corner / (2 * starPoints)),
   );
-  pen.polygon('fill calls', ...corners);
+  pen.polygon(look === 'won' ? 'fill holds' : 'fill calls', ...corners);
 }
 
 /** It is also the legend. Where it doesn't fit, the first entries are left out. */

@@ -11,6 +11,8 @@ export interface HerdWorker {
   phase: Track<HerdPhase>;
   /** An entry for each wake-up, with the phase that it ends. */
   wakeUps: Track<'watching' | 'queued'>;
+  /** How its claim has ended since its last wake-up. Null until it has. */
+  claim: Track<'won' | 'lost' | null>;
   /** The member that it last stood behind. Empty unless idle workers line up. */
   ahead: Track<number>;
 }
@@ -29,11 +31,12 @@ export function recentWakeUp({ wakeUps }: HerdWorker, now: Instant): HerdPhase |
   return now.atMs - atMs < wokenForMs ? phase : undefined;
 }
 
-export type HerdLook = HerdPhase | 'woken';
+export type HerdLook = HerdPhase | 'woken' | 'won' | 'lost';
 
-/** A worker that was woken for a task counts as woken, whether it got the task or not. */
-export function herdLookOf(worker: HerdWorker, now: Instant): HerdLook | undefined {
-  return recentWakeUp(worker, now) ? 'woken' : valueAt(worker.phase, now);
+/** A worker that was woken for a task counts as woken until its claim has won or lost. In a line, there is no race. */
+export function herdLookOf({ linesUp }: StageHerd, worker: HerdWorker, now: Instant): HerdLook | undefined {
+  if (!recentWakeUp(worker, now)) return valueAt(worker.phase, now);
+  return linesUp ? 'woken' : (valueAt(worker.claim, now) ?? 'woken');
 }
 
 const words: Record<HerdLook, string> = {
@@ -43,15 +46,18 @@ const words: Record<HerdLook, string> = {
   queued: 'in line',
   asking: 'asking',
   woken: 'woken',
+  won: 'won',
+  lost: 'too late',
 };
 
 /** @returns how many workers have each look, without the looks that none has. */
-export function herdTally({ workers }: StageHerd, now: Instant): { look: HerdLook; text: string }[] {
-  const looks = workers.map((worker) => herdLookOf(worker, now));
+export function herdTally(herd: StageHerd, now: Instant): { look: HerdLook; text: string }[] {
+  const looks = herd.workers.map((worker) => herdLookOf(herd, worker, now));
+  const hasWoken = herd.workers.some((worker) => recentWakeUp(worker, now));
   return (Object.keys(words) as HerdLook[]).flatMap((look) => {
     const count = looks.filter((own) => own === look).length;
-    // The one that gets the new task counts as woken.
-    const word = look === 'busy' && looks.includes('woken') ? 'already busy' : words[look];
+    // The one that gets the new task is counted apart.
+    const word = look === 'busy' && hasWoken ? 'already busy' : words[look];
     return count > 0 ? [{ look, text: `${count} ${word}` }] : [];
   });
 }

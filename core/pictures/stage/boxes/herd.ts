@@ -1,12 +1,12 @@
 /** What each worker of a task pool waits for, and what wakes it. */
 
-import { isInState } from '../../../analysis/facts/steps.ts';
+import { isInState, type Step } from '../../../analysis/facts/steps.ts';
 import type { HerdPhase, HerdWorker, StageHerd } from '../../frame/stage/herd.ts';
 import type { Feed } from '../../../trace/feed.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { parentOf } from '../../../zk/paths.ts';
 import type { Cast } from '../cast.ts';
-import { inputOf } from '../code/listing.ts';
+import { emits, inputOf } from '../code/listing.ts';
 import { openTrack, put, trackOf } from '../fold.ts';
 import { treeOf } from './tree.ts';
 
@@ -31,6 +31,13 @@ export function herdOf(feed: Feed, cast: Cast, members: readonly string[]): Stag
   return { linesUp: linePath !== undefined, workers };
 }
 
+/** A worker that starts to look for a task forgets its last claim. */
+function claimIn(step: Step): 'won' | 'lost' | null | undefined {
+  if (emits(step, 'claimed')) return 'won';
+  if (emits(step, 'missed')) return 'lost';
+  return isInState(step.to, 'seeking') && !isInState(step.from ?? '', 'seeking') ? null : undefined;
+}
+
 function workerOf(feed: Feed, who: string, member: number): HerdWorker {
   const steps = feed.steps(`${who}/worker`);
   const phaseIn = (state: string | null) => phasesByState[state?.split('.')[0] ?? ''];
@@ -38,6 +45,7 @@ function workerOf(feed: Feed, who: string, member: number): HerdWorker {
     member,
     phase: trackOf(feed, steps, ({ to }) => phaseIn(to)),
     wakeUps: openTrack(feed),
+    claim: trackOf(feed, steps, claimIn),
     ahead: openTrack(feed),
   };
   steps.forEach(({ atMs, seq, from, to }) => {

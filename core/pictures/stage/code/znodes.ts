@@ -339,13 +339,18 @@ export function taskSeekerCode(program: Program): Lines {
     watches: 'wait_for_change()',
     linesUp: 'wait_in_line()',
   };
-  const flaws = { sleeps: 'polls again, forever', watches: 'wakes all of them', linesUp: undefined };
-  const note = flaws[whenIdle];
+  const triesAll = whenIdle === 'sleeps' && !skipsClaimed;
+  const idlingFlaws = { sleeps: 'polls again, forever', watches: 'wakes all of them', linesUp: undefined };
+  const idlingFlaw = triesAll ? undefined : idlingFlaws[whenIdle];
+  const blamed = (note: string): Pick<Line, 'flaw'> => ({
+    flaw: () => blameAt(neighboursFailure(program.trace), note),
+  });
   return [
     { text: 'while True:' },
     {
-      text: `  tasks = ${whenIdle === 'sleeps' && !skipsClaimed ? 'all' : 'unclaimed'}_tasks()`,
+      text: `  tasks = ${triesAll ? 'all' : 'unclaimed'}_tasks()`,
       at: states('taskSeeker', 'seeking.listing seeking.checking'),
+      ...(triesAll && blamed('even the taken ones')),
     },
     {
       text: '  task = try_to_claim_each(tasks)',
@@ -359,7 +364,7 @@ export function taskSeekerCode(program: Program): Lines {
     {
       text: `  else: ${idling[whenIdle]}`,
       at: states('taskSeeker', 'sleeping watching queueing'),
-      ...(note !== undefined && { flaw: () => blameAt(neighboursFailure(program.trace), note) }),
+      ...(idlingFlaw !== undefined && blamed(idlingFlaw)),
     },
   ];
 }
