@@ -184,3 +184,17 @@ export function stuckHalfOpen(forMs: number): Check {
     return { verdict: 'holds', records: [probe.seq], measured: endMs - wellMs, unit: 'ms' };
   };
 }
+
+/** @returns how many calls fail or are refused in these steps. */
+export function lostIn(steps: readonly BreakerStep[]): number {
+  return steps.reduce((sum, { ended, rejected }) => sum + rejected.length + (ended?.ok === false ? 1 : 0), 0);
+}
+
+/** While the service is up, most calls get its answer. No breaker can get them one while it is down. */
+export const answersWhileHealthy: Check = (trace) => {
+  const outages = serviceOutages(trace);
+  const steps = breakerSteps(trace).filter(({ atMs }) => !isIn(outages, atMs));
+  const answered = steps.filter(({ ended }) => ended?.ok).length;
+  if (answered > lostIn(steps)) return { verdict: 'holds' };
+  return { verdict: 'broken', why: 'most calls get no answer, even while the service is up' };
+};

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
-import { draw, verdicts } from '../kit/run.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
+import { choicesOf, draw, play, scenarioOf, verdicts } from '../kit/run.ts';
+import type { BreakerRules } from '../../core/machines/breaker/rules.ts';
 import lesson from './lesson.ts';
 import { type Act, breakerStory, served } from '../../core/analysis/check/fixtures/breaker-story.ts';
 import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
-import { opensAtFailure, opensInTime, opensOnlyWhenSick, refusesNobody } from './checks.ts';
+import { answersWhileHealthy, opensAtFailure, opensInTime, opensOnlyWhenSick, refusesNobody } from './checks.ts';
 
 test('the breaker of a healthy service refuses a third of all calls', { tags: 'long' }, () => {
   const found = verdicts(variantOf(lesson, 'as-written'), runOf(lesson, 'as-written'));
@@ -240,4 +242,34 @@ test('test calls fail during an outage, and the first ones after it close the br
   expect(lanes[1]!.limit?.count).toBe(40);
   expect(arrows.filter(({ sentMs }) => sentMs < 40_000)).toMatchObject([{ refused: true }, { refused: true }]);
   expect(arrows.filter(({ sentMs }) => sentMs >= 40_000)).toMatchObject([{ label: 'test passes' }]);
+});
+
+test('a rate over all calls refuses nobody either; the sliding window is what sees a stall', () => {
+  const { decisions: stall = [] } = lesson.story.timedFaults['stall']!.apply({ fromMs: 40_000, forMs: 20_000 });
+  function verdictWith(window: BreakerRules['window'] | undefined, decisions: typeof stall): string {
+    const choices = { ...choicesOf(lesson, variantOf(lesson, 'busy-by-rate')), decisions };
+    const scenario = scenarioOf(lesson, choices);
+    const breaker = scenario.actors['breaker/breaker']!;
+    const { rules } = breaker.input as { rules: BreakerRules };
+    const input = { ...breaker.input, rules: { ...rules, window: window ?? rules.window } };
+    const actors = { ...scenario.actors, 'breaker/breaker': { ...breaker, input } };
+    return lesson.story.goal(play(lesson, choices, { ...scenario, actors })).verdict;
+  }
+  expect(verdictWith({ kind: 'cumulative' }, [])).toBe('holds');
+  expect(verdictWith({ kind: 'cumulative' }, stall)).toBe('broken');
+  expect(verdictWith(undefined, stall)).toBe('holds');
+});
+
+test.each([
+  ['busy', { failing: 0 }, /^No harm done/],
+  ['busy', { failing: 10 }, /^The breaker is lucky to be closed: it has counted 2 failures/],
+  ['busy-in-a-row', { failing: 10 }, /^No harm done/],
+  ['busy-by-rate', { outage: 1 }, /^The breaker opens, and the outage costs \d+ calls/],
+])('what happened in %s with %o', (variant, knobs, says) => {
+  expect(whatHappened(lesson, runOf(lesson, variant, 7, knobs)).says).toMatch(says);
+});
+
+test('the work is undone if a healthy service answers few calls', () => {
+  const found = [50, 150].map((failing) => answersWhileHealthy(runOf(lesson, 'busy', 7, { failing })).verdict);
+  expect(found).toEqual(['holds', 'broken']);
 });

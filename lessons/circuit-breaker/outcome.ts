@@ -3,13 +3,14 @@
 import { harmAt, missedDeadline } from '../../core/analysis/check/harm.ts';
 import { breakerSteps, openingsOf, mostProbes } from '../../core/analysis/facts/breaker.ts';
 import { endMsOf } from '../../core/analysis/facts/steps.ts';
+import type { BreakerRules } from '../../core/machines/breaker/rules.ts';
 import { isIn } from '../../core/pictures/frame/figure/spans.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { LessonFindings, OutcomeNote, OutcomeReader } from '../kit/outcome/outcome.ts';
-import { needlessRefusals, closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
+import { needlessRefusals, closedWhileHung, lostIn, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
 import { serviceOutages } from './two-servers.ts';
 
 /** How long a breaker may take to notice an outage, or the end of one. */
@@ -91,4 +92,26 @@ function refusals(trace: Trace, { goal }: LessonFindings): OutcomeNote {
     'The breaker opens in front of a healthy service',
     `${at(early.atMs)}.`,
   ]);
+}
+
+/** A breaker that does its job still leaves callers without an answer while the service is down. */
+export const lostInOutage: OutcomeReader = (trace, { goal }) => {
+  if (goal.verdict !== 'holds') return [];
+  const outages = serviceOutages(trace);
+  const lost = lostIn(breakerSteps(trace).filter(({ atMs }) => isIn(outages, atMs)));
+  if (lost === 0) return [];
+  const breaker = openingsOf(trace).length > 0 ? 'The breaker opens' : 'The breaker stays closed';
+  const heading = [breaker, `and the outage costs ${counted(lost, 'calls')}.`];
+  return [topic('lost', 'Failed or refused during the outage')('open', counted(lost, 'calls'), heading)];
+};
+
+/** A breaker that totals stray failures is still closed only because the run ends before they reach its limit. */
+export function stillCounting(rulesIn: (trace: Trace) => BreakerRules): OutcomeReader {
+  return (trace, { goal }) => {
+    if (goal.verdict !== 'holds' || openingsOf(trace).length > 0) return [];
+    const failures = lostIn(breakerSteps(trace));
+    if (failures === 0 || rulesIn(trace).window.kind !== 'cumulative') return [];
+    const heading = `The breaker is lucky to be closed: it has counted ${counted(failures, 'failures')}, and never counts down.`;
+    return [topic('luck', 'Failures counted so far')('open', formatCount(failures), heading)];
+  };
 }
