@@ -122,3 +122,35 @@ export const storm: OutcomeReader = (trace, { goal }) => {
   const down = missedDeadline(trace, recordOf(trace, goal)!.atMs + recoveryMs, 'users', stillDown.join(', '));
   return [again.harm([{ ...down, sinceMs: 0 }], answer, stillDown), ...notes];
 };
+
+/** A model that has recovered may still miss the odd question. */
+const enoughPercent = 90;
+
+/** Ana gets her answer or, if everybody asks, nearly all do once the model has had its time to recover. */
+export const questionsAnswered: Check = (trace) => {
+  if (stepsOf(trace, 'ana/asker').length > 0)
+    return stepsInto(trace, 'ana/asker', 'answered').length > 0
+      ? { verdict: 'holds' }
+      : { verdict: 'broken', why: 'Ana gets no answer' };
+  const found = answersAgain('users/client', 'the-model', recoveryMs)(trace);
+  if (found.measured === undefined || found.measured >= enoughPercent) return found;
+  return { verdict: 'broken', why: `only ${found.measured}% of the last questions are answered` };
+};
+
+/** By then, a model that gets few retries has worked off its queue. */
+const lingersMs = 10_000;
+
+/** Whether the model's calls are still mostly retries, well after its slowdown. */
+export function stormLingers(trace: Trace): boolean {
+  const fromMs = (wellAgain(trace, 'the-model')?.atMs ?? Infinity) + lingersMs;
+  const calls = callsTo(trace, 'the-model').filter(({ atMs }) => atMs >= fromMs && atMs < fromMs + inTimeMs);
+  const firstTries = calls.filter(({ event }) => /#\d+(\.1)*$/.test(String(event['call'])));
+  return 2 * firstTries.length < calls.length;
+}
+
+/** A storm that has outlived its cause ends only if few questions happen to come for a while. */
+export const luck: OutcomeReader = (trace, { goal }) => {
+  if (goal.verdict !== 'holds' || !stormLingers(trace)) return [];
+  const heading = 'The retries outlast the slowdown, and the model catches up only by luck.';
+  return [topic('luck', 'The retries outlast the slowdown')('open', 'yes', heading)];
+};

@@ -6,6 +6,7 @@ import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
 import { formatCount } from '../../core/text/count.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
@@ -71,4 +72,13 @@ test('the stage counts the queued calls that have timed out', { tags: 'long' }, 
   expect(described(stage).at(-1)![0]).toContain(
     `${formatCount(queued.length)} in the queue, ${formatCount(timedOut.length)} abandoned`,
   );
+});
+
+test.each([
+  ['one', 5, /catches up only by luck/],
+  ['both', 5, /^No harm done/],
+  ['bounded', 5, /^No harm done/],
+  ['told', 7, /^Ana gets no answer/],
+])('what happened in %s under seed %i', (variant, seed, says) => {
+  expect(whatHappened(lesson, runOf(lesson, variant, seed)).says).toMatch(says);
 });

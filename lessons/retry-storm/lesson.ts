@@ -9,7 +9,17 @@ import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';
 import { load, slowness } from './lanes.ts';
 import { numbers } from './numbers.ts';
-import { answersAgain, callsForOne, noneForNobody, fewRepeats, storm, recoveryMs } from './checks.ts';
+import {
+  answersAgain,
+  callsForOne,
+  noneForNobody,
+  fewRepeats,
+  luck,
+  questionsAnswered,
+  storm,
+  stormLingers,
+  recoveryMs,
+} from './checks.ts';
 
 const knobs = {
   tries: count('Tries of each layer', 3, { min: 1, max: 4 }, 'tries'),
@@ -88,6 +98,7 @@ export default lesson({
     'app-gives-up': emits('app', 'settled'),
   },
   conditions: {
+    lucky: (trace) => getsUp(trace).verdict === 'holds' && stormLingers(trace),
     /** It is shorter than a full queue takes to drain. */
     'short-timeout': ({ header }) => header.knobs['tryMs']! < waitingRoom * serviceMs,
   },
@@ -191,8 +202,9 @@ network delay 0 ms
 expect the model never recovers`,
     ranges: { perSecond: [1, 3], stumbleMs: [500, 20_000] },
   },
-  outcome: [storm],
+  outcome: [storm, luck],
   goal: 'gets-up',
+  work: questionsAnswered,
   claims: {
     multiply: {
       statement: 'Three layers with three tries each make 27 calls for one question.',
