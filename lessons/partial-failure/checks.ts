@@ -1,6 +1,9 @@
 import { harmAt } from '../../core/analysis/check/harm.ts';
 import { isComplete, stepsOf, stepsInto } from '../../core/analysis/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/analysis/check/verdict.ts';
+import type { Actors } from '../../core/kernel/actor.ts';
+import type { OrderInput } from '../../core/machines/stock/order.ts';
+import type { StockInput } from '../../core/machines/stock/stock.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
@@ -53,3 +56,28 @@ export const lastBook: OutcomeReader = (trace, { goal }) => {
   const harm = harmAt(recordOf(trace, goal)!, 'broken-rule', `${why}.`, { culprit: 'stock' });
   return [note.harm([harm], answer, sold > 1 ? ['Two people pay for one book', `${at(harm.atMs)}.`] : undefined)];
 };
+
+/** Bo and Cleo both want the book, so one of them should get it. */
+export const bookIsSold: Check = (trace) =>
+  booksIn(trace).sales.length > 0 ? { verdict: 'holds' } : { verdict: 'broken', why: 'nobody gets to buy the book' };
+
+/** Whether an order stopped waiting for the stock's answer in this state. */
+function timesOutIn(trace: Trace, state: 'taking' | 'undoing'): boolean {
+  return stepsOf(trace, 'order').some(({ from, event }) => from === state && event.type.startsWith('xstate.after'));
+}
+
+/** The count is right, though the shop had to guess what became of a message. */
+export function luck(actorsIn: (trace: Trace) => Actors): OutcomeReader {
+  return (trace, { goal }) => {
+    if (goal.verdict !== 'holds') return [];
+    const actors = actorsIn(trace);
+    const { checks } = actors['stock']!.input as StockInput;
+    const { retries } = actors['ana/order']!.input as OrderInput;
+    const survivesLostTake = checks === 'order';
+    const survivesLostUndo = retries && (checks === 'order' || checks === 'repeats');
+    const isLucky =
+      (timesOutIn(trace, 'taking') && !survivesLostTake) || (timesOutIn(trace, 'undoing') && !survivesLostUndo);
+    const heading = 'An order times out, and the count is right only by luck.';
+    return isLucky ? [topic('luck', 'The count is right by luck')('open', 'yes', heading)] : [];
+  };
+}

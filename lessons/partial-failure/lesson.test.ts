@@ -81,3 +81,22 @@ test.each([
   const cards = stageFor(lesson, runOf(lesson, variant)).boxes.filter((box) => box.kind === 'card');
   expect(cards.map(({ book }) => book!.at(-1)![2])).toEqual(books);
 });
+
+test.each([
+  ['once', ['harm', 'luck', 'harm', 'luck', 'well']],
+  ['capped', ['luck', 'luck', 'luck', 'luck', 'well']],
+  ['repeats', ['harm', 'luck', 'well', 'well', 'well']],
+  ['corrected', ['well', 'well', 'well', 'well', 'well']],
+])('%s, when the order, its answer, the undo, its answer or nothing is lost: %j', (variant, endings) => {
+  const found = [0, 1, 2, 3, 4].map((lost) => {
+    const { isHarmed, says } = whatHappened(lesson, runOf(lesson, variant, 7, { lost }));
+    if (isHarmed) return 'harm';
+    return says.includes('by luck') ? 'luck' : 'well';
+  });
+  expect(found).toEqual(endings);
+});
+
+test('a book that goes back only after everybody was turned away is work undone', () => {
+  const trace = runOf(lesson, 'corrected', 7, { lost: 2, timeoutMs: 5000 });
+  expect(whatHappened(lesson, trace).says).toBe('Nobody gets to buy the book.');
+});

@@ -4,9 +4,10 @@ import { orderMachine, type OrderInput } from '../../core/machines/stock/order.t
 import { stockMachine, type StockInput } from '../../core/machines/stock/stock.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
 import { choice, ms } from '../kit/knobs.ts';
-import { lesson } from '../kit/lesson.ts';
+import { type Lesson, lesson } from '../kit/lesson.ts';
+import { actorsIn } from '../kit/run.ts';
 import { enters, type Event, hears, last, withKnobs } from '../kit/story/events.ts';
-import { bookLost, booksAddUp, delivered, oversold, lastBook } from './checks.ts';
+import { bookIsSold, bookLost, booksAddUp, delivered, oversold, lastBook, luck } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { order, stock } from './lanes.ts';
 
@@ -55,7 +56,7 @@ function faults({ lost }: Knobs): Fault[] {
 
 const loses = (loss: Loss): Event => withKnobs(({ kind }, knobs) => kind === 'lost' && losses[knobs['lost']!] === loss);
 
-export default lesson({
+const partialFailure: Lesson = lesson({
   id: 'partial-failure',
   title: 'Partial failure',
   topic: 'Sagas',
@@ -127,8 +128,9 @@ export default lesson({
   },
   danger: { lost: [0, losses.indexOf('undo’s answer')], boOrdersAtMs: [1000, 5500] },
   calm: { lost: losses.indexOf('nothing') },
-  outcome: [lastBook],
+  outcome: [lastBook, luck((trace) => actorsIn(partialFailure, trace))],
   goal: 'books-add-up',
+  work: bookIsSold,
   outcomes: { well: 'right count', late: 'slow', harm: 'wrong count' },
   claims: {
     oversold: {
@@ -150,3 +152,5 @@ export default lesson({
     'Adyen/adyen-magento2#1174',
   ],
 });
+
+export default partialFailure;
