@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Trace } from '../../core/trace/record.ts';
+import { runOf } from '../kit/fixtures/means.ts';
 import { choose } from '../kit/choose.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { play, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
-import { claimed } from '../../core/analysis/check/fixtures/played.ts';
+import { firstWrite } from './readings.ts';
+import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
 
 function run(variant: string, set: Record<string, number>, seed = lesson.seed): Trace {
   const knobs = Object.entries(set).map(([id, value]) => [id, String(value)] as const);
@@ -54,4 +57,22 @@ test('one who was not cut off is told nothing late', () => {
   expect(claimed('two-holders/partitioned', 'told-late', { knobs: { silenceMs: 0 } })).toMatchObject({
     didNotOccur: true,
   });
+});
+
+test('a write without the lock that comes before Bo’s is luck, unless the report checks tokens', () => {
+  const says = (variant: string) => whatHappened(lesson, runOf(lesson, variant, 7, { silenceMs: 10_500 })).says;
+  expect(says('as-written')).toBe('Ana writes without the lock, and only by luck before Bo.');
+  expect(says('corrected')).toMatch(/^No harm done/);
+});
+
+test('the work is undone if Bo never writes', () => {
+  const trace = played('two-holders/as-written', { knobs: { silenceMs: 0 }, decisions: ['kill:bo@2000'] });
+  expect(whatHappened(lesson, trace).says).toBe('Bo’s numbers never reach the report.');
+});
+
+test('stopping when disconnected makes Ana start her work over, though her session survives', () => {
+  const how = { knobs: { silenceMs: 0, workMs: 12_000 }, decisions: ['disconnect:ana@2000'] };
+  const writesMs = (variant: string) => firstWrite(played(`two-holders/${variant}`, how), 'ana')!.atMs;
+  expect(writesMs('as-written')).toBeLessThan(13_000);
+  expect(writesMs('careful')).toBeGreaterThan(2000 + 12_000);
 });

@@ -14,7 +14,7 @@ import { ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, refused, withKnobs, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
-import { learnsLate } from './checks.ts';
+import { boHasWritten, learnsLate, luck } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { turnOf, writtenTo } from './lanes.ts';
 import { firstWrite, freezeDecided, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
@@ -109,7 +109,7 @@ export default lesson({
     },
     careful: {
       title: 'Stop when the connection drops',
-      summary: 'Every hiccup stops the work.',
+      summary: 'Even a brief disconnect makes her start the work over.',
       cast: workers({ stopsOn: 'doubt' }),
     },
     corrected: {
@@ -122,7 +122,7 @@ export default lesson({
     partitioned: {
       title: 'Cut off',
       summary:
-        'Ana keeps running, but can’t reach ZooKeeper. The longer that lasts, and the shorter her session, the longer both hold the lock.',
+        'Ana keeps running, but can’t reach ZooKeeper. She hears that her session has expired only when the cut ends, and keeps writing until then.',
       cast: workers({ stopsOn: 'loss', writes: 4 }),
       faults: ({ silentFromMs, silenceMs }, { servers }) =>
         cutOff('ana', servers, silentFromMs, silentFromMs + silenceMs),
@@ -159,8 +159,9 @@ ${seconds(knobs.silentFromMs)}: pause ana for ${seconds(knobs.silenceMs)}
 expect a late write`,
     lanes: ['lock', 'ana', 'bo', 'resource'],
   },
-  outcome: [twoHolders, lateWrite],
+  outcome: [twoHolders, lateWrite, luck],
   goal: 'no-late-write',
+  work: boHasWritten,
   outcomes: { well: 'safe', late: 'slow', harm: 'Bo’s work is lost' },
   claims: {
     'two-believe': {

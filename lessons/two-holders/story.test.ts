@@ -37,7 +37,7 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
   const isLost = isUnlocked && whatHappened(lesson, trace).isHarmed;
   const isOrderly = ana.atMs < expiredMs && nowMs < bo.atMs && writesOf(trace).at(-1)!.who === 'bo';
   const facts: [boolean, ...string[]][] = [
-    [isLost, 'Bo’s work is lost', 'erase Bo’s', 'The same accident', 'her write has left'],
+    [isLost, 'Bo’s work is lost', 'erase Bo’s', 'The same accident', 'writes before she notices'],
     [isLost, `wrote ${duration(ana.atMs - bo.atMs)} after Bo`],
     [
       isLucky,
