@@ -1,9 +1,10 @@
 import { harmAt } from '../../core/analysis/check/harm.ts';
 import { callsTo } from '../../core/analysis/facts/calls.ts';
 import { isComplete, stepsInto, stepsOf, type Step } from '../../core/analysis/facts/steps.ts';
-import { restarted } from '../../core/analysis/facts/faults.ts';
+import { deathOf, restarted } from '../../core/analysis/facts/faults.ts';
 import { didNotHappen, type Check, type Finding, holdsSoFar, noneOf } from '../../core/analysis/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, share, topic, who } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
@@ -39,6 +40,17 @@ export function throttledCalls(trace: Trace): Step[] {
 export const neverThrottled: Check = (trace) => {
   const calls = throttledCalls(trace);
   return noneOf(trace, calls, 'refused', `the model throttled ${counted(calls.length, 'calls')}`);
+};
+
+/** Every caller that stays alive gets an answer. */
+export const livingCallersAnswered: Check = (trace) => {
+  const steps = stepsOf(trace, 'caller');
+  const answered = new Set(steps.filter(({ event }) => event.type === 'answered').map(({ actor }) => actor));
+  const unanswered = [...new Set(steps.map(({ actor }) => actor))].filter(
+    (caller) => !answered.has(caller) && !deathOf(trace, participantOf(caller)),
+  );
+  if (unanswered.length === 0) return { verdict: 'holds' };
+  return { verdict: 'broken', why: `there is no answer for ${counted(unanswered.length, 'callers')}` };
 };
 
 /** Some callers never get their turn. Measures how many. */

@@ -3,11 +3,13 @@ import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
 import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { choose } from '../kit/choose.ts';
+import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw, play, verdicts } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
-import { allServedIn, someTurnedAway, throttledCalls } from './checks.ts';
+import { played } from '../../core/analysis/check/fixtures/played.ts';
+import { allServedIn, livingCallersAnswered, someTurnedAway, throttledCalls } from './checks.ts';
 
 function run(variant: string, set: Record<string, number> = {}, seed = lesson.seed): Trace {
   const knobs = Object.entries(set).map(([id, value]) => [id, String(value)] as const);
@@ -109,4 +111,23 @@ test('a step counts a refusal that is still on its way, as the picture does', ()
     told += Number(/refuses (\d+)/.exec(text)?.[1] ?? 0);
     expect(told, text).toBe(throttledCalls(trace).filter((call) => call.seq <= seq).length);
   }
+});
+
+test('a short session takes the permit from a frozen caller, but not from one whose call is slow', () => {
+  const knobs = { callers: 5, serviceMs: 10_000, sessionTimeoutMs: 4000 };
+  const expired = (decisions: string[]) =>
+    expiriesOf(played('timing-not-load/semaphore', { knobs, decisions })).map(({ who }) => who);
+  expect(expired([])).toEqual([]);
+  expect(expired(['pause:caller-1@1000-9000'])).toEqual(['caller-1']);
+});
+
+test('one slow call behind a rate limiter takes the spare slot, which is luck', () => {
+  const { decisions = [] } = lesson.story.timedFaults['slow']!.apply({ fromMs: 11_600, forMs: 200 });
+  const trace = play(lesson, { ...choose(lesson, { variant: 'paced-three-tries', knobs: [] }), decisions });
+  expect(whatHappened(lesson, trace).says).toMatch(/only by luck/);
+});
+
+test('the work is done if every living caller has an answer', () => {
+  const found = ['holder-dies', 'by-the-second'].map((variant) => livingCallersAnswered(run(variant)).verdict);
+  expect(found).toEqual(['holds', 'broken']);
 });
