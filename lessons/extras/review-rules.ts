@@ -94,15 +94,15 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
   },
   'circuit-breaker': {
     check: 'The breaker opens on the recent failure rate, after a minimum number of calls.',
-    why: 'A count that never forgets opens on a healthy service. “Five in a row” can miss one that fails half its calls.',
+    why: 'A total of failures opens on a healthy service. “Five in a row” misses a stalled server while a healthy one keeps answering.',
   },
   'latency-aware-cache': {
     check: 'A cache’s fallback refills the cache, and has its own limit.',
     why: 'Otherwise the cache drains during an outage, and the fallback gets the full load.',
   },
   'partial-failure': {
-    check: 'An undo names the step that it undoes, and is safe to repeat.',
-    why: 'After a timeout, you don’t know whether the step or its undo happened. “Add one back” can add one too many.',
+    check: 'An undo reverses only what its step did: nothing, if that step never happened or is already undone.',
+    why: 'After a timeout, you don’t know whether the step or its undo happened. Dropping repeats isn’t enough: if the step never arrived, the first undo is one too many.',
   },
   'quorum-write': {
     check: 'A write with too few OKs counts as “unknown”, and is finished, not rolled back.',
