@@ -3,7 +3,7 @@
 import { handedOn, heldWhileHung } from '../../../core/analysis/check/handed-on.ts';
 import { type Harm, harmAt, neverHappens } from '../../../core/analysis/check/harm.ts';
 import { noticeableMs, findOverlaps, beliefsOf, lengthIn } from '../../../core/analysis/facts/overlaps.ts';
-import { writesOf, isLate, type ResourceWrite } from '../../../core/analysis/facts/writes.ts';
+import { checksTokens, writesOf, isLate, type ResourceWrite } from '../../../core/analysis/facts/writes.ts';
 import { handoversOf, openPlaces } from '../../../core/analysis/facts/lock-queue.ts';
 import { isComplete, stepsWith } from '../../../core/analysis/facts/steps.ts';
 import { describeLateWrite } from '../../../core/analysis/check/writes-in-order.ts';
@@ -35,8 +35,8 @@ export const lateWrite: OutcomeReader = (trace) => {
     return [note('well', `refused, ${at(refused.atMs)}`, `${who(refused.who)}’s late write is refused.`, refused.atMs)];
   // “No harm done” would hide that the lock has failed.
   if (overlap(trace, 'Two holders', 'lock').is === 'open' && isComplete(trace)) {
-    // With tokens, a late write would have been refused, so no luck was needed.
-    const lead = writes.some(({ token }) => token !== undefined) ? 'Two' : 'Lucky: two';
+    // A resource that checks tokens would have refused a late write, so no luck was needed.
+    const lead = checksTokens(trace) ? 'Two' : 'Lucky: two';
     return [note('open', 'no', `${lead} holders at once, but no late write this time.`)];
   }
   if (!last) return [no(trace, note, 'Nobody writes.')];
