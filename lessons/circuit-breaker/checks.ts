@@ -4,6 +4,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import { deathOf, type Outage } from '../../core/analysis/facts/faults.ts';
 import { isComplete, endMsOf } from '../../core/analysis/facts/steps.ts';
 import { type Check, didNotHappen, type Finding, holdsSoFar } from '../../core/analysis/check/verdict.ts';
+import { doneIf } from '../kit/outcome/work.ts';
 import { serviceOutages } from './two-servers.ts';
 
 /** How many recent calls are judged, and after how long an unanswered call counts as failed. */
@@ -191,10 +192,8 @@ export function lostIn(steps: readonly BreakerStep[]): number {
 }
 
 /** While the service is up, most calls get its answer. No breaker can get them one while it is down. */
-export const answersWhileHealthy: Check = (trace) => {
+export const answersWhileHealthy: Check = doneIf((trace) => {
   const outages = serviceOutages(trace);
   const steps = breakerSteps(trace).filter(({ atMs }) => !isIn(outages, atMs));
-  const answered = steps.filter(({ ended }) => ended?.ok).length;
-  if (answered > lostIn(steps)) return { verdict: 'holds' };
-  return { verdict: 'broken', why: 'most calls get no answer, even while the service is up' };
-};
+  return steps.filter(({ ended }) => ended?.ok).length > lostIn(steps);
+}, 'most calls get no answer, even while the service is up');

@@ -10,6 +10,7 @@ import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { LessonFindings, OutcomeNote, OutcomeReader } from '../kit/outcome/outcome.ts';
+import { luck } from '../kit/outcome/work.ts';
 import { needlessRefusals, closedWhileHung, lostIn, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
 import { serviceOutages } from './two-servers.ts';
 
@@ -107,11 +108,9 @@ export const lostInOutage: OutcomeReader = (trace, { goal }) => {
 
 /** A breaker that totals stray failures is still closed only because the run ends before they reach its limit. */
 export function stillCounting(rulesIn: (trace: Trace) => BreakerRules): OutcomeReader {
-  return (trace, { goal }) => {
-    if (goal.verdict !== 'holds' || openingsOf(trace).length > 0) return [];
+  return luck((trace) => {
     const failures = lostIn(breakerSteps(trace));
-    if (failures === 0 || rulesIn(trace).window.kind !== 'cumulative') return [];
-    const heading = `The breaker is lucky to be closed: it has counted ${counted(failures, 'failures')}, and never counts down.`;
-    return [topic('luck', 'Failures counted so far')('open', formatCount(failures), heading)];
-  };
+    const isCounting = failures > 0 && openingsOf(trace).length === 0 && rulesIn(trace).window.kind === 'cumulative';
+    return isCounting ? `the run ends with the count at ${formatCount(failures)}, and it only goes up` : undefined;
+  });
 }

@@ -7,6 +7,7 @@ import type { StockInput } from '../../core/machines/stock/stock.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
+import { doneIf, luck } from '../kit/outcome/work.ts';
 
 /** How many copies of the book there are. */
 export const delivered = 1;
@@ -58,8 +59,7 @@ export const lastBook: OutcomeReader = (trace, { goal }) => {
 };
 
 /** Bo and Cleo both want the book, so one of them should get it. */
-export const bookIsSold: Check = (trace) =>
-  booksIn(trace).sales.length > 0 ? { verdict: 'holds' } : { verdict: 'broken', why: 'nobody gets to buy the book' };
+export const bookIsSold: Check = doneIf((trace) => booksIn(trace).sales.length > 0, 'nobody gets to buy the book');
 
 /** Whether an order stopped waiting for the stock's answer in this state. */
 function timesOutIn(trace: Trace, state: 'taking' | 'undoing'): boolean {
@@ -67,9 +67,8 @@ function timesOutIn(trace: Trace, state: 'taking' | 'undoing'): boolean {
 }
 
 /** The count is right, though the shop had to guess what became of a message. */
-export function luck(actorsIn: (trace: Trace) => Actors): OutcomeReader {
-  return (trace, { goal }) => {
-    if (goal.verdict !== 'holds') return [];
+export function luckyGuess(actorsIn: (trace: Trace) => Actors): OutcomeReader {
+  return luck((trace) => {
     const actors = actorsIn(trace);
     const { checks } = actors['stock']!.input as StockInput;
     const { retries } = actors['ana/order']!.input as OrderInput;
@@ -77,7 +76,6 @@ export function luck(actorsIn: (trace: Trace) => Actors): OutcomeReader {
     const survivesLostUndo = retries && (checks === 'order' || checks === 'repeats');
     const isLucky =
       (timesOutIn(trace, 'taking') && !survivesLostTake) || (timesOutIn(trace, 'undoing') && !survivesLostUndo);
-    const heading = 'An order times out, and the count is right only by luck.';
-    return isLucky ? [topic('luck', 'The count is right by luck')('open', 'yes', heading)] : [];
-  };
+    return isLucky ? 'an order times out, but the count happens to come out right' : undefined;
+  });
 }

@@ -91,7 +91,7 @@ test.each([
   const found = [0, 1, 2, 3, 4].map((lost) => {
     const { isHarmed, says } = whatHappened(lesson, runOf(lesson, variant, 7, { lost }));
     if (isHarmed) return 'harm';
-    return says.includes('by luck') ? 'luck' : 'well';
+    return says.startsWith('Lucky') ? 'luck' : 'well';
   });
   expect(found).toEqual(endings);
 });

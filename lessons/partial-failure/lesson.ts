@@ -7,7 +7,7 @@ import { choice, ms } from '../kit/knobs.ts';
 import { type Lesson, lesson } from '../kit/lesson.ts';
 import { actorsIn } from '../kit/run.ts';
 import { enters, type Event, hears, last, withKnobs } from '../kit/story/events.ts';
-import { bookIsSold, bookLost, booksAddUp, delivered, oversold, lastBook, luck } from './checks.ts';
+import { bookIsSold, bookLost, booksAddUp, delivered, oversold, lastBook, luckyGuess } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { order, stock } from './lanes.ts';
 
@@ -128,7 +128,7 @@ const partialFailure: Lesson = lesson({
   },
   danger: { lost: [0, losses.indexOf('undo’s answer')], boOrdersAtMs: [1000, 5500] },
   calm: { lost: losses.indexOf('nothing') },
-  outcome: [lastBook, luck((trace) => actorsIn(partialFailure, trace))],
+  outcome: [lastBook, luckyGuess((trace) => actorsIn(partialFailure, trace))],
   goal: 'books-add-up',
   work: bookIsSold,
   outcomes: { well: 'right count', late: 'slow', harm: 'wrong count' },

@@ -8,6 +8,7 @@ import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
+import { doneIf, luck } from '../kit/outcome/work.ts';
 
 /** Callers expect an answer in this time. */
 const inTimeMs = 5000;
@@ -123,15 +124,14 @@ export const storm: OutcomeReader = (trace, { goal }) => {
   return [again.harm([{ ...down, sinceMs: 0 }], answer, stillDown), ...notes];
 };
 
+const anaIsAnswered = doneIf((trace) => stepsInto(trace, 'ana/asker', 'answered').length > 0, 'Ana gets no answer');
+
 /** A model that has recovered may still miss the odd question. */
 const enoughPercent = 90;
 
 /** Ana gets her answer or, if everybody asks, nearly all do once the model has had its time to recover. */
 export const questionsAnswered: Check = (trace) => {
-  if (stepsOf(trace, 'ana/asker').length > 0)
-    return stepsInto(trace, 'ana/asker', 'answered').length > 0
-      ? { verdict: 'holds' }
-      : { verdict: 'broken', why: 'Ana gets no answer' };
+  if (stepsOf(trace, 'ana/asker').length > 0) return anaIsAnswered(trace);
   const found = answersAgain('users/client', 'the-model', recoveryMs)(trace);
   if (found.measured === undefined || found.measured >= enoughPercent) return found;
   return { verdict: 'broken', why: `only ${found.measured}% of the last questions are answered` };
@@ -149,8 +149,6 @@ export function stormLingers(trace: Trace): boolean {
 }
 
 /** A storm that has outlived its cause ends only if few questions happen to come for a while. */
-export const luck: OutcomeReader = (trace, { goal }) => {
-  if (goal.verdict !== 'holds' || !stormLingers(trace)) return [];
-  const heading = 'The retries outlast the slowdown, and the model catches up only by luck.';
-  return [topic('luck', 'The retries outlast the slowdown')('open', 'yes', heading)];
-};
+export const luckyRecovery: OutcomeReader = luck((trace) =>
+  stormLingers(trace) ? 'the retries outlast the slowdown, but the model happens to catch up' : undefined,
+);

@@ -75,7 +75,7 @@ test('the stage counts the queued calls that have timed out', { tags: 'long' }, 
 });
 
 test.each([
-  ['one', 5, /catches up only by luck/],
+  ['one', 5, /^Lucky: the retries outlast/],
   ['both', 5, /^No harm done/],
   ['bounded', 5, /^No harm done/],
   ['told', 7, /^Ana gets no answer/],

@@ -14,7 +14,7 @@ import {
   callsForOne,
   noneForNobody,
   fewRepeats,
-  luck,
+  luckyRecovery,
   questionsAnswered,
   storm,
   stormLingers,
@@ -202,7 +202,7 @@ network delay 0 ms
 expect the model never recovers`,
     ranges: { perSecond: [1, 3], stumbleMs: [500, 20_000] },
   },
-  outcome: [storm, luck],
+  outcome: [storm, luckyRecovery],
   goal: 'gets-up',
   work: questionsAnswered,
   claims: {

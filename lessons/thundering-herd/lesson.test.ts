@@ -101,7 +101,7 @@ test.each([
 test('a shop that reads just before and just after the herd is lucky', () => {
   const outcomeAt = (newTaskAtMs: number) => whatHappened(lesson, run('all-watch', { poolSize: 12, newTaskAtMs }));
   expect(outcomeAt(8000).isHarmed).toBe(true);
-  expect(outcomeAt(8200).says).toMatch(/^The shop is lucky/);
+  expect(outcomeAt(8200).says).toMatch(/^Lucky: the shop/);
 });
 
 test('the work is undone while nobody takes the new task', () => {

@@ -124,7 +124,7 @@ test('a short session takes the permit from a frozen caller, but not from one wh
 test('one slow call behind a rate limiter takes the spare slot, which is luck', () => {
   const { decisions = [] } = lesson.story.timedFaults['slow']!.apply({ fromMs: 11_600, forMs: 200 });
   const trace = play(lesson, { ...choose(lesson, { variant: 'paced-three-tries', knobs: [] }), decisions });
-  expect(whatHappened(lesson, trace).says).toMatch(/only by luck/);
+  expect(whatHappened(lesson, trace).says).toMatch(/^Lucky: slow calls/);
 });
 
 test('the work is done if every living caller has an answer', () => {

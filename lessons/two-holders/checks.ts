@@ -4,23 +4,22 @@ import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import { faultEndMs, faultRecordsOf, faultOf } from '../../core/analysis/facts/faults.ts';
 import { checksTokens, writesOf } from '../../core/analysis/facts/writes.ts';
 import { type Check, didNotHappen } from '../../core/analysis/check/verdict.ts';
-import { at, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
+import { doneIf, luck } from '../kit/outcome/work.ts';
 import { writeWithoutLock } from './readings.ts';
 
 /** Bo has the newest numbers, so the report is done once it has taken his. */
-export const boHasWritten: Check = (trace) =>
-  writesOf(trace).some(({ who, isAccepted }) => who === 'bo' && isAccepted)
-    ? { verdict: 'holds' }
-    : { verdict: 'broken', why: 'Bo’s numbers never reach the report' };
+export const boHasWritten: Check = doneIf(
+  (trace) => writesOf(trace).some(({ who, isAccepted }) => who === 'bo' && isAccepted),
+  'Bo’s numbers never reach the report',
+);
 
-/** A report that checks nothing took a write without the lock, which happened to come before Bo's. */
-export const luck: OutcomeReader = (trace, { goal }) => {
-  const write = writeWithoutLock(trace);
-  if (goal.verdict !== 'holds' || !write || checksTokens(trace)) return [];
-  const heading = 'Ana writes without the lock, and only by luck before Bo.';
-  return [topic('luck', 'Write without the lock')('open', `yes, ${at(write.atMs)}`, heading, write.atMs)];
-};
+/** With tokens, the order of the writes is no matter of luck. */
+export const luckyOrder: OutcomeReader = luck((trace) =>
+  writeWithoutLock(trace) && !checksTokens(trace)
+    ? 'Ana writes without the lock, but happens to write first'
+    : undefined,
+);
 
 /**
  * Cut off, Ana learns that her session has expired only once she can reach the ensemble again, though by

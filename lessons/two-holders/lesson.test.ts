@@ -61,8 +61,9 @@ test('one who was not cut off is told nothing late', () => {
 
 test('a write without the lock that comes before Bo’s is luck, unless the report checks tokens', () => {
   const says = (variant: string) => whatHappened(lesson, runOf(lesson, variant, 7, { silenceMs: 10_500 })).says;
-  expect(says('as-written')).toBe('Ana writes without the lock, and only by luck before Bo.');
+  expect(says('as-written')).toBe('Lucky: Ana writes without the lock, but happens to write first.');
   expect(says('corrected')).toMatch(/^No harm done/);
+  expect(whatHappened(lesson, runOf(lesson, 'corrected', 7, { silenceMs: 12_000 })).says).not.toMatch(/^Lucky/);
 });
 
 test('the work is undone if Bo never writes', () => {

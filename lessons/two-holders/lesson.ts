@@ -14,7 +14,7 @@ import { ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, refused, withKnobs, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
-import { boHasWritten, learnsLate, luck } from './checks.ts';
+import { boHasWritten, learnsLate, luckyOrder } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { turnOf, writtenTo } from './lanes.ts';
 import { firstWrite, freezeDecided, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
@@ -159,7 +159,7 @@ ${seconds(knobs.silentFromMs)}: pause ana for ${seconds(knobs.silenceMs)}
 expect a late write`,
     lanes: ['lock', 'ana', 'bo', 'resource'],
   },
-  outcome: [twoHolders, lateWrite, luck],
+  outcome: [twoHolders, lateWrite, luckyOrder],
   goal: 'no-late-write',
   work: boHasWritten,
   outcomes: { well: 'safe', late: 'slow', harm: 'Bo’s work is lost' },
