@@ -26,7 +26,7 @@ import {
 } from './data.ts';
 
 const builder: DrawingBuilder<StageReplicas> = {
-  sceneSuitsPlainBoxes: true,
+  isForSomeRuns: true,
   stream(stage, run, _options, speed) {
     const data = replicasOf(run);
     // It draws its own messages, which are slow enough to follow.
