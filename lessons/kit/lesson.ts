@@ -44,7 +44,7 @@ export interface Lesson extends Model {
     numbers: Readonly<Record<string, RunReader<number | string>>>;
     goal: Check;
     goalClaim: Pick<Claim, 'id' | 'statement'>;
-    work?: Check | undefined;
+    work: Check;
     alsoScored?: { statement: string; check: Check } | undefined;
     inTime?: Check;
     outcomes?: Outcomes | undefined;
@@ -186,7 +186,7 @@ interface LessonParts<K extends string, C extends string>
   /** The claim that holds if a run went well. It grades the fifty runs of each remedy, and the fault search tries to break it. */
   goal: NoInfer<C>;
   /** Whether the user's work was done. If not, the run is never green, and the finding's `why` says what is missing. */
-  work?: Check;
+  work: Check;
   /** A second claim that each of the fifty runs must meet, if the story counts a harm that the goal allows. */
   alsoScored?: NoInfer<C>;
   /** Whether the run also ended in time, or met another lesser aim. A harmless run that didn't is graded late. */

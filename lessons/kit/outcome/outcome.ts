@@ -48,7 +48,7 @@ const unknown: Finding = { verdict: 'unknown' };
 /** What `whatHappened` needs of a lesson or set. */
 interface Described {
   outcome: readonly OutcomeReader[];
-  story?: { goal: Check; work?: Check | undefined; inTime?: Check };
+  story?: { goal: Check; work: Check; inTime?: Check };
 }
 
 const outcomesOf = oncePerTrace(() => new Map<Described, RunOutcome>());
