@@ -1,8 +1,6 @@
 import { chargedAgain, chargedOnce, oneChargeFor } from '../../core/analysis/check/charged-once.ts';
 import { all, reached } from '../../core/analysis/check/verdict.ts';
 import { chargesOf, shipmentsIn } from '../../core/analysis/facts/charges.ts';
-import { errorIn } from '../../core/analysis/facts/calls.ts';
-import { stepsOn } from '../../core/analysis/facts/steps.ts';
 import { counted } from '../../core/text/count.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { idempotencyAsWrittenMachine, keptAsWritten } from '../../core/machines/idempotency/as-written.ts';

@@ -58,6 +58,6 @@ test('a run that can’t show its work is not green', () => {
 
 test('the gates find a missing number in a heading', () => {
   const { lesson, trace } = played('session/dead-and-listed');
-  const story = { ...lesson.story, work: doneIf(() => false, `it waits ${NaN} s`) };
+  const story = { ...lesson.story, work: doneIf(() => false, 'it waits NaN s') };
   expect(gateProblems({ ...lesson, story }, trace)).toContain('It waits NaN s.');
 });
