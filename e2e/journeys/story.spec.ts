@@ -146,6 +146,15 @@ test('on a phone, the state machine is one press away', async ({ page }) => {
   await expect(page.getByRole('dialog').locator('svg').getByText('working', { exact: true })).toBeInViewport();
 });
 
+test('a call on the stage stands right above the same call on the timeline', async ({ page }) => {
+  await openBeat(page, 'kazoo-retry.html#1');
+  await playBeat(page);
+  const overdue = page.locator('.run-stage [data-look="solid harm"]').last();
+  const below = page.locator('.strip [data-look~="solid"][data-look~="harm"]').first();
+  const offset = async () => (await overdue.boundingBox())!.x - (await below.boundingBox())!.x;
+  await expect.poll(async () => Math.abs(await offset())).toBeLessThan(2);
+});
+
 test('workers with a retry deadline never back off, and workers with a timeout do', async ({ page }) => {
   const stage = page.locator('.run-stage');
   await openBeat(page, 'kazoo-retry.html#6?option=sooner');

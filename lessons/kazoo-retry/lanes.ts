@@ -94,7 +94,18 @@ function inPool(lane: LaneOf): LaneOf {
   return (run) => (hasPool(run.trace) ? lane(run) : undefined);
 }
 
-export const lanes = [
-  ...[network('ana'), kazoo, call, customer].map(inShop),
-  ...[errors, queue, departures].map(inPool),
+const poolLanes = [errors, queue, departures].map(inPool);
+
+export const lanes = [...[network('ana'), kazoo, call, customer].map(inShop), ...poolLanes];
+
+/** The same lanes, with words that fit a story's narrow timeline. */
+export const storyLanes = [
+  ...[
+    amendLane(kazoo, () => ({ name: 'Connection' })),
+    amendLane(call, ({ spans }) => ({
+      spans: spans.map((span) => (span.tone === 'calls' ? { ...span, says: 'calls' } : span)),
+    })),
+    customer,
+  ].map(inShop),
+  ...poolLanes,
 ];

@@ -58,9 +58,9 @@ test.each([
   [
     'as-written',
     { outageMs: 2000 },
-    ['answered after 2.0 s', '0.5 s, not checked', 'none', expect.stringMatching(/^\d/)],
+    ['answered after 2.0 s', '0.5 s, not checked', 'none', expect.stringMatching(/^due after \d/)],
   ],
-  ['each', {}, ['timed out after 0.5 s', '0.5 s', 'fires after 0.5 s', '6.7 s']],
+  ['each', {}, ['timed out after 0.5 s', '0.5 s', 'fires after 0.5 s', 'due after 6.7 s']],
   ['later', {}, [expect.any(String), expect.any(String), 'none', 'fired before the call began']],
 ])('the stage names the timer that ends the call: %s %j', (variant, knobs, notes) => {
   const [ana] = boxesOfKind(storyStage(lesson, runOf(lesson, variant, lesson.seed, knobs)), 'card');

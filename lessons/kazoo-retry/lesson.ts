@@ -1,6 +1,5 @@
 import { reached } from '../../core/analysis/check/verdict.ts';
 import { isSuccess } from '../../core/analysis/facts/calls.ts';
-import { faultRecordsOf } from '../../core/analysis/facts/faults.ts';
 import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { fallbackLayer } from '../../core/machines/stack/layers.ts';
@@ -13,15 +12,18 @@ import { lesson } from '../kit/lesson.ts';
 import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
 import { callsAndCustomers, getsThePage, inTime, luckyCall, workIsDone } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
-import { lanes, shop } from './lanes.ts';
+import { lanes, shop, storyLanes } from './lanes.ts';
 import { patient, read, withDeadline } from './layers.ts';
-import { lastFirstReturn, pool, poolEndMs, poolNumbers, poolStarts, poolWorkers, slowLists } from './pool.ts';
+import { pool, poolEndMs, poolNumbers, poolStarts, poolWorkers, slowLists } from './pool.ts';
 import { workers, workerStarts } from './workers.ts';
 
 const knobs = {
   deadlineMs: ms('The deadline', 500, { min: 100, max: 20_000, step: 100 }),
   sessionTimeoutMs: sessionTimeoutKnob,
-  downMs: ms('Silence before the first call', 0, { min: 0, max: 20_000, step: 500 }),
+  downMs: {
+    ...ms('Silence before the first call', 0, { min: 0, max: 20_000, step: 500 }),
+    plainLabel: 'Silence before Bo comes',
+  },
   outageMs: ms('The network stays down for', 30_000, { min: 0, max: 30_000, step: 500 }),
   patienceMs: ms('A customer leaves after', 3000, { min: 1000, max: 30_000, step: 500 }),
   workers: {
@@ -87,9 +89,6 @@ const returnsAsBefore = withKnobs((record, settings) => {
   return returns(record) && isTurned('deadlineMs') && !isTurned('sessionTimeoutMs');
 });
 
-/** kazoo hangs up before the session timeout is over, so a longer call has waited without a connection. */
-const isHeld = (trace: Trace): boolean => inTime(trace).measured! > trace.header.knobs['sessionTimeoutMs']!;
-
 const firstInto = (machine: string, state: string) => ({
   find: (trace: Trace) => stepsInto(trace, machine, state)[0],
 });
@@ -100,7 +99,7 @@ export default lesson({
   topic: 'Deadlines',
   question: 'My deadline is 0.5 s. What decides when the call returns?',
   path: 'Overload',
-  minutes: 5,
+  minutes: 6,
   knobs,
   cast: shopOrPool(shopping(withDeadline()), pool()),
   ensemble: ({ workers }) => (workers > 0 ? slowLists : {}),
@@ -120,8 +119,6 @@ export default lesson({
     'second-try': secondTry,
     'bo-has-his-page': enters('bo/asker', 'answered'),
     'bo-leaves': enters('bo/asker', 'gone'),
-    'every-call-returns': { find: lastFirstReturn },
-    'held-until-the-end': { find: (trace) => (isHeld(trace) ? faultRecordsOf(trace).at(-1) : undefined) },
     'a-worker-backs-off': firstInto('poller', 'backingOff'),
     'a-customer-leaves': firstInto('asker', 'gone'),
   },
@@ -129,13 +126,13 @@ export default lesson({
     cut: { label: 'The network is silent', apply: ({ forMs }) => ({ knobs: { outageMs: forMs } }) },
   },
   conditions: {
-    held: isHeld,
-    'beats-short-session': (_trace, _timing, runOf) => isHeld(runOf('session')),
+    'beats-short-session': (_trace, _timing, runOf) => getsThePage(runOf('session')).verdict === 'broken',
     'less-work': (trace, _timing, runOf) => poolNumbers.tasks(trace) < 0.7 * poolNumbers.tasks(runOf('overloaded')),
   },
   numbers: { ...poolNumbers, tookMs: (trace) => inTime(trace).measured! },
   scene: { sessions: [], hides: ['shop'], cluster: 'customer', drawing: { name: 'worker-pool' } },
   lanes,
+  storyLanes,
   remedies: {
     'no-retries': {
       title: 'No retries at all',

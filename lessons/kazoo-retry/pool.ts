@@ -1,8 +1,7 @@
 /** The story's system: workers poll ZooKeeper for tasks, and a shop reads from the same ZooKeeper for its customers. */
 
 import { listRequests, queueLengths } from '../../core/analysis/facts/list-requests.ts';
-import { type Step, stepsInto, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { groupBy } from '../../core/collections/group-by.ts';
+import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { stack } from '../../core/machines/stack/stack.ts';
 import { pollerMachine } from '../../core/machines/workload/poller.ts';
@@ -63,12 +62,6 @@ export function poolStarts(workers: number, firstMs: number): Record<string, num
     ...poolWorkers(workers).map((worker, index) => [worker, firstMs + delayMs(index)] as const),
     ...customers.map((customer, index) => [customer, 1500 + 1000 * index] as const),
   ]);
-}
-
-/** @returns the step after which every worker's first call has returned. */
-export function lastFirstReturn(trace: Trace): Step | undefined {
-  const returns = stepsOf(trace, 'poller').filter(({ event }) => event.type === 'settled');
-  return [...groupBy(returns, ({ actor }) => actor).values()].at(-1)?.[0];
 }
 
 export function tasksTaken(trace: Trace): number {

@@ -58,7 +58,7 @@ test.each([
   ['lost-watch/also-reads', []],
   ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
   ['did-it-happen/once', []],
-  ['kazoo-retry', ['ana: if elapsed() + wait >= 0.5: break only between tries']],
+  ['kazoo-retry', ['ana: try: return zk.get_children("/") no timeout']],
   ['kazoo-retry/each', []],
   ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
   ['idempotency/lock', []],

@@ -1,7 +1,6 @@
-import { isAnswered, requestsIn } from '../../../analysis/facts/calls.ts';
-import { faultIntervals } from '../../../analysis/facts/faults.ts';
+import { isAnswered, isSuccess, requestsIn } from '../../../analysis/facts/calls.ts';
 import { type ListRequest, listRequests } from '../../../analysis/facts/list-requests.ts';
-import { type Interval, isInState, stepsOf } from '../../../analysis/facts/steps.ts';
+import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { numberOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { Trace } from '../../../trace/record.ts';
@@ -32,7 +31,6 @@ function poolOf({ actors, trace }: Run): StageWorkerPool | undefined {
   if (retry?.machine.id !== 'kazooRetry') return undefined;
   const workers = names.map((name) => workerOf(trace, name));
   const customers = askers.flatMap((address) => customerOf(trace, address));
-  const [outage] = faultIntervals(trace, 'partition', names[0]!);
   return {
     boxes,
     workers,
@@ -40,24 +38,15 @@ function poolOf({ actors, trace }: Run): StageWorkerPool | undefined {
     customers,
     deadlineMs: numberOf(retry.input, 'deadlineMs')!,
     timeoutMs: numberOf(inputOf(actors, 'callTimeout'), 'totalMs'),
-    hangUpMs: (2 / 3) * numberOf(actors[`${names[0]}/session`]!.input, 'timeoutMs')!,
-    outage: outage && { fromMs: outage.fromMs, toMs: outage.toMs },
+    failuresMs: stepsOf(trace, 'retry')
+      .filter(({ event }) => event.type === 'settled' && !isSuccess(event))
+      .map(({ atMs }) => atMs),
   };
 }
 
 function workerOf(trace: Trace, name: string): PoolWorker {
   const calls = requestsIn(stepsOf(trace, `${name}/poller`));
-  const disconnected: Interval[] = [];
-  for (const { atMs, from, to } of stepsOf(trace, `${name}/session`)) {
-    const wasConnected = from !== null && isInState(from, 'connected');
-    const isConnected = isInState(to, 'connected');
-    if (wasConnected && !isConnected) disconnected.push({ fromMs: atMs, toMs: Infinity });
-    else if (isConnected && !wasConnected && disconnected.length > 0) disconnected.at(-1)!.toMs = atMs;
-  }
-  return {
-    calls: calls.map((call) => ({ fromMs: call.fromMs, toMs: call.toMs, isAnswered: isAnswered(call) })),
-    disconnected,
-  };
+  return { calls: calls.map((call) => ({ fromMs: call.fromMs, toMs: call.toMs, isAnswered: isAnswered(call) })) };
 }
 
 function customerOf(trace: Trace, address: string): Customer[] {

@@ -2,12 +2,12 @@ import type { Interval } from '../../../analysis/facts/steps.ts';
 
 /**
  * Workers that poll ZooKeeper, its queue, and the customers whose reads wait in the same queue. Each worker is a row, in
- * which its call grows to the right, past the timers that might end it.
+ * which its call grows to the right, past its deadline or up to its timeout.
  *
- *        deadline        hangs up
- *   ● ▬▬▬▬▬┊▬▬▬▬▬▬▬▬▬       ┊  ╲   ▭▭▭     ● ●
- *   ● ▬▬▬▬▬┊▬▬▬             ┊  ─   ▬▬▬  ─  ■ ●
- *   ● ▬▬▬▬▬◆ · · · · · · · ·┊      ▭▭▭
+ *        deadline
+ *   ● ▬▬▬▬▬┊▬▬▬▬▬▬▬▬▬   ╲   ▭▭▭     ● ●
+ *   ● ▬▬▬▬▬┊▬▬▬         ─   ▬▬▬  ─  ■ ●
+ *   ● ▬▬▬  ┊            ╱   ▭▭▭
  */
 export interface StageWorkerPool {
   boxes: Record<'workers' | 'zookeeper' | 'customers', string>;
@@ -17,16 +17,13 @@ export interface StageWorkerPool {
   customers: Customer[];
   deadlineMs: number;
   timeoutMs: number | undefined;
-  /** kazoo hangs up after about this much silence. */
-  hangUpMs: number;
-  /** When the workers can't reach ZooKeeper. */
-  outage: Interval | undefined;
+  /** When a try fails, which is when its retry gets to look at the deadline. */
+  failuresMs: number[];
 }
 
 export interface PoolWorker {
   /** In order. A call that never returns lasts until Infinity. */
   calls: (Interval & { isAnswered: boolean })[];
-  disconnected: Interval[];
 }
 
 export interface QueuedRead extends Interval {
@@ -67,6 +64,23 @@ export function countWorkers({ workers }: StageWorkerPool, activity: WorkerActiv
 
 export function tasksAt({ workers }: StageWorkerPool, atMs: number): number {
   return workers.flatMap(({ calls }) => calls).filter(({ isAnswered, toMs }) => isAnswered && toMs <= atMs).length;
+}
+
+/** A timer on a real machine fires a little late. */
+const graceMs = 100;
+
+export function isLate({ deadlineMs }: StageWorkerPool, tookMs: number): boolean {
+  return tookMs > deadlineMs + graceMs;
+}
+
+export function lateCallsAt(pool: StageWorkerPool, atMs: number): number {
+  return pool.workers
+    .flatMap(({ calls }) => calls)
+    .filter(({ fromMs, toMs }) => toMs <= atMs && isLate(pool, toMs - fromMs)).length;
+}
+
+export function failuresAt({ failuresMs }: StageWorkerPool, atMs: number): number {
+  return failuresMs.filter((failedMs) => failedMs <= atMs).length;
 }
 
 export function queueAt({ queue }: StageWorkerPool, atMs: number): QueuedRead[] {

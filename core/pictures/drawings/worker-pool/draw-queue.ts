@@ -1,7 +1,7 @@
 /** ZooKeeper's queue, the customers, and a thread from each waiting caller to its read. */
-import { cross, type Point } from '../../frame/figure/sheet.ts';
-import { drawTag, inset, type Scene } from '../../frame/stage/scene.ts';
-import { countCustomers, fatesAt, isDuring, type QueuedRead, queueAt, type StageWorkerPool } from './data.ts';
+import { cross } from '../../frame/figure/sheet.ts';
+import { inset, type Scene } from '../../frame/stage/scene.ts';
+import { countCustomers, fatesAt, type QueuedRead, queueAt, type StageWorkerPool } from './data.ts';
 import { panelOf, rowY, seatOf, seatRadius, slotOf, writeAcross } from './layout.ts';
 
 function lookOf({ of, abandonedMs }: QueuedRead, atMs: number): string {
@@ -66,11 +66,5 @@ export function drawThreads(scene: Scene, pool: StageWorkerPool): void {
       const [seatX, seatY] = seatOf(customers, index);
       pen.line('line thinly ink o3', [slot.x + slot.width, y], [seatX - seatRadius(customers), seatY]);
     }
-  }
-  if (pool.outage && isDuring(pool.outage, now.atMs)) {
-    const { y, height } = zookeeper.frame;
-    const middle: Point = [(workersX + zookeeper.frame.x) / 2, y + height - 9];
-    pen.line('line thick dotted doubtful', [middle[0], y + 4], [middle[0], y + height - 4]);
-    drawTag(scene, 'cut', 'doubtful', [...middle, 'middle']);
   }
 }

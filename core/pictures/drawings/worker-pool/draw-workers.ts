@@ -1,11 +1,13 @@
 /** A row for each worker, on a scale of how long its call has taken. */
 import { textWidth } from '../../frame/figure/shape.ts';
 import { seconds } from '../../frame/stage/pen.ts';
-import { baseline, drawTag, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import { baseline, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
 import {
   type WorkerActivity,
   countWorkers,
-  isDuring,
+  failuresAt,
+  isLate,
+  lateCallsAt,
   rowAt,
   type StageWorkerPool,
   tasksAt,
@@ -15,8 +17,6 @@ import { type Panel, panelOf, rowHeight, rowY } from './layout.ts';
 
 /** The same in every run. A longer call runs to the edge. */
 const scaleMs = 3200;
-/** A timer on a real machine fires a little late. */
-const graceMs = 100;
 
 const tones: Record<WorkerActivity, string> = { works: 'holds', waits: 'calls', 'backs off': 'waits' };
 
@@ -31,13 +31,12 @@ export function drawWorkers(scene: Scene, pool: StageWorkerPool): void {
   pen.rect('lit', inset(panel.frame, 0.75), 10);
   const rows = pool.workers.map((worker) => rowAt(worker, now.atMs));
   for (const [index, row] of rows.entries()) if (row) drawCall(scene, pool, panel, row, rowY(panel, pool, index));
-  drawTimers(scene, pool, panel);
-  for (const [index, row] of rows.entries()) drawStatus(scene, pool, panel, row, index);
+  drawLimit(scene, pool, panel);
   drawHeading(scene, pool, panel, rows.filter(Boolean).length);
   drawLegend(scene, pool, panel);
 }
 
-/** A call that has returned stays, paler, while its worker works or sleeps. */
+/** A call that has returned stays, paler. A late answer keeps its overdue part, and a failed call ends in a sleep. */
 function drawCall(
   { pen }: Scene,
   pool: StageWorkerPool,
@@ -48,75 +47,45 @@ function drawCall(
   const height = Math.min(rowHeight(panel, pool) * 0.7, 18);
   const bar = (look: string, fromMs: number, toMs: number): void =>
     pen.bar(look, xOf(panel, fromMs), y - height / 2, xOf(panel, toMs) - xOf(panel, fromMs), height);
-  if (activity === 'works') return bar('light holds', 0, tookMs);
-  if (activity === 'backs off') {
-    bar('light done', 0, tookMs);
-    return bar('light waits', tookMs, scaleMs);
-  }
-  const isLate = tookMs > pool.deadlineMs + graceMs;
-  bar('fill calls', 0, isLate ? pool.deadlineMs : tookMs);
-  if (isLate) bar('fill harm', pool.deadlineMs, tookMs);
+  const strength = activity === 'waits' ? 'fill' : 'light';
+  const inTimeMs = activity !== 'backs off' && isLate(pool, tookMs) ? pool.deadlineMs : tookMs;
+  bar(`${strength} calls`, 0, inTimeMs);
+  if (inTimeMs < tookMs) bar(`${strength} harm`, inTimeMs, tookMs);
+  if (activity === 'backs off') bar('light waits', tookMs, scaleMs);
+  const radius = Math.min(rowHeight(panel, pool) * 0.4, panel.isSmall ? 3.5 : 6);
+  pen.dot(`fill ${tones[activity]}`, [panel.body.x + radius, y], radius);
 }
 
-/** The worker's dot, a diamond where its call failed, and words if the row is tall enough. */
-function drawStatus(
-  scene: Scene,
-  pool: StageWorkerPool,
-  panel: Panel,
-  row: WorkerRow | undefined,
-  index: number,
-): void {
+/** A timeout ends a call, and is a solid line. The deadline doesn't, and is dashed. */
+function drawLimit(scene: Scene, pool: StageWorkerPool, panel: Panel): void {
   const { pen, now } = scene;
-  const y = rowY(panel, pool, index);
-  const height = rowHeight(panel, pool);
-  const radius = Math.min(height * 0.4, panel.isSmall ? 3.5 : 6);
-  const isCutOff = pool.workers[index]!.disconnected.some((interval) => isDuring(interval, now.atMs));
-  if (row || isCutOff) {
-    const look = isCutOff ? 'hollow doubtful' : `fill ${tones[row!.activity]}`;
-    pen.dot(look, [panel.body.x + radius, y], radius);
-  }
-  if (row?.activity === 'backs off') pen.diamond('fill harm', [xOf(panel, row.tookMs), y], radius * 0.9);
-  if (height >= 17) drawWords(scene, panel, y, row, isCutOff);
-}
-
-function drawWords(scene: Scene, panel: Panel, y: number, row: WorkerRow | undefined, isCutOff: boolean): void {
-  const right = xOf(panel, scaleMs) - 10;
-  const write = (look: string, text: string): void => scene.pen.text(look, [right, y], text, 13, 'end');
-  if (!row) return write('doubtful', isCutOff ? 'disconnected' : '');
-  const took = seconds(row.tookMs);
-  if (row.activity === 'works') write('holds', panel.isSmall ? 'working' : `answered in ${took}, working`);
-  else if (row.activity === 'backs off') {
-    if (row.tookMs > scaleMs) write('ink', `failed after ${took}`);
-    else if (row.tookMs < scaleMs / 2) write('ink', 'backs off');
-  } else if (row.tookMs > scaleMs) {
-    const why = isCutOff && !panel.isSmall ? 'no connection, ' : '';
-    drawTag(scene, `${why}waits ${took}`, 'harm', [right, y, 'end']);
-  }
-}
-
-/** A timer that ends a call is a solid line. The deadline doesn't, and is dashed. */
-function drawTimers(scene: Scene, { deadlineMs, timeoutMs, hangUpMs }: StageWorkerPool, panel: Panel): void {
-  const { pen } = scene;
   const { body, subheadingY, isSmall } = panel;
-  const line = (look: string, ms: number): void =>
-    pen.line(look, [xOf(panel, ms), body.y - 3], [xOf(panel, ms), body.y + body.height]);
+  const hasTimeout = pool.timeoutMs !== undefined;
+  const limitMs = pool.timeoutMs ?? pool.deadlineMs;
+  const x = xOf(panel, limitMs);
   pen.layer();
-  if (timeoutMs === undefined) line('dashed ink', deadlineMs);
-  else line('line thick ink', timeoutMs);
-  if (hangUpMs < scaleMs) line('line doubtful', hangUpMs);
+  pen.line(hasTimeout ? 'line thick ink' : 'dashed ink', [x, body.y - 3], [x, body.y + body.height]);
 
-  const name = timeoutMs === undefined ? 'deadline' : 'timeout';
-  const limit = scene.plan.isTight ? name : `${name} ${seconds(timeoutMs ?? deadlineMs)}`;
+  const name = hasTimeout ? 'timeout' : 'deadline';
+  const limit = scene.plan.isTight ? name : `${name} ${seconds(limitMs)}`;
   const size = isSmall ? 13 : 14;
   const width = textWidth(limit, size, true);
-  const left = Math.max(body.x, Math.min(xOf(panel, timeoutMs ?? deadlineMs) - width / 2, body.x + body.width - width));
-  pen.text('strong ink', [left, subheadingY], limit, size, 'start');
-
   const right = body.x + body.width;
-  const after = `${seconds(hangUpMs)}${hangUpMs < scaleMs ? '' : ' →'}`;
-  const texts = [`kazoo hangs up at ~${after}`, `hangs up ~${after}`, `hangs up${hangUpMs < scaleMs ? '' : ' →'}`];
-  const lettering = { look: 'doubtful', size: 13, width: right - left - width - 4 };
-  writeFitting(scene, texts, [right, baseline(subheadingY, 13), 'end'], lettering);
+  const left = Math.max(body.x, Math.min(x - width / 2, right - width));
+  pen.text('strong ink', [left, subheadingY], limit, size, 'start');
+  if (hasTimeout) return;
+  const lettering = { look: 'strong harm', size, width: right - left - width - 6 };
+  writeFitting(scene, missedDeadlineTexts(pool, now.atMs), [right, baseline(subheadingY, size), 'end'], lettering);
+}
+
+/** @returns how often the deadline was missed and how often it was checked, the longest wording first. */
+function missedDeadlineTexts(pool: StageWorkerPool, atMs: number): string[] {
+  const late = lateCallsAt(pool, atMs);
+  if (late === 0) return [];
+  const checks = failuresAt(pool, atMs);
+  const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
+  const checked = checks === 0 ? 'never checked' : `checked ${times(checks)}`;
+  return [`missed ${times(late)}, ${checked}`, checked, checks === 0 ? 'unchecked' : `${late} late`];
 }
 
 function drawHeading(
@@ -128,8 +97,9 @@ function drawHeading(
   const name = started > 1 ? `${started} workers` : 'Workers';
   pen.text('strong ink', [body.x, headingY], name, isSmall ? 13 : 17, 'start');
   const tasks = tasksAt(pool, now.atMs);
+  // Backing off costs tasks.
   pen.text(
-    'holds',
+    failuresAt(pool, now.atMs) > 0 ? 'strong waits' : 'ink',
     [body.x + body.width, headingY],
     `${tasks} ${tasks === 1 ? 'task' : 'tasks'}`,
     isSmall ? 13 : 15,

@@ -3,7 +3,15 @@ import lesson from '../../../../lessons/kazoo-retry/lesson.ts';
 import { runOf } from '../../../../lessons/kit/fixtures/means.ts';
 import { storyStage } from '../../../../lessons/kit/story-stage.ts';
 import type { Knobs } from '../../../trace/record.ts';
-import { countCustomers, countWorkers, queueAt, rowAt, type StageWorkerPool, tasksAt } from './data.ts';
+import {
+  countCustomers,
+  countWorkers,
+  failuresAt,
+  lateCallsAt,
+  queueAt,
+  type StageWorkerPool,
+  tasksAt,
+} from './data.ts';
 
 const endMs = 18_100;
 
@@ -34,11 +42,11 @@ test('a read that has timed out stays in the queue', () => {
   expect(abandoned.length).toBeGreaterThan(50);
 });
 
-test('a call without a connection waits, and is in no queue', () => {
-  const pool = poolOf('session', { workers: 5, downMs: 4000, outageMs: 8000 })!;
-  expect(pool.workers.map((worker) => rowAt(worker, 12_000)?.activity)).toEqual(Array(5).fill('waits'));
-  expect(pool.workers.every(({ disconnected }) => disconnected[0]!.fromMs < 5000)).toBe(true);
-  expect(queueAt(pool, 12_000).filter(({ of }) => of === 'workers')).toEqual([]);
+test('the deadline is missed by late answers, and checked only when kazoo hangs up', () => {
+  const pool = poolOf('pool')!;
+  expect(lateCallsAt(pool, endMs)).toBeGreaterThan(50);
+  expect([lateCallsAt(pool, 2000), failuresAt(pool, endMs)]).toEqual([0, 0]);
+  expect(failuresAt(poolOf('pool', { sessionTimeoutMs: 4000 })!, endMs)).toBeGreaterThan(10);
 });
 
 test('a run without a pool gets plain boxes', () => {

@@ -369,16 +369,17 @@ export function kazooRetryCode(program: Program): Lines {
   return [
     { text: 'for n in count(1):  # inside KazooRetry' },
     start,
-    { text: wait.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
+    {
+      text: wait.map((call) => `  try: return ${call}`),
+      at: ['kazooRetry:trying'],
+      flaw: missingTimeout(program, start),
+    },
     // kazoo's own retry lets a timeout through to its caller.
     start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
     { text: `  except ${retriesTimeouts ? 'Exception' : lost}:` },
-    isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break` },
+    isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break`, topic: 'backoff' },
     { text: '    wait = backoff(n)', at: ['kazooRetry:drawing'], topic: 'backoff' },
-    isLimit(deadlineMs) && {
-      text: `    if elapsed() + wait >= ${seconds(deadlineMs)}: break`,
-      flaw: () => blameAt(missedDeadline(program, deadlineMs), 'only between tries'),
-    },
+    isLimit(deadlineMs) && { text: `    if past_deadline(${seconds(deadlineMs)}): break` },
     { text: '    sleep(wait)', at: ['kazooRetry:sleeping'], topic: 'backoff' },
     { text: onError, at: ['kazooRetry:idle'], when: givesUp },
   ];
@@ -392,6 +393,12 @@ function kazooCall(program: Program, machine: string): { start: Line | false; wa
   if (!isLimit(timeoutMs)) return { start: false, wait: wordings(op) };
   const start = { text: wordings(`${op}_async`).map((call) => `  call = ${call}`) };
   return { start, wait: [`call.get(timeout=${seconds(timeoutMs)})`] };
+}
+
+/** Blames a blocking call that outlasts its retry's deadline. @param start the line that starts a call with a timeout. */
+function missingTimeout(program: Program, start: Line | false): NonNullable<Line['flaw']> {
+  const { deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
+  return () => (start ? undefined : blameAt(missedDeadline(program, deadlineMs), 'no timeout'));
 }
 
 /** A timer on a real machine fires a little late. */
@@ -428,7 +435,7 @@ export function pollerCode(program: Program): Lines {
 function poolWorkerCode(program: Program): Lines {
   const { totalCalls, deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
   const { start, wait } = kazooCall(program, 'kazooRetry');
-  const flaw = () => (start ? undefined : blameAt(missedDeadline(program, deadlineMs), 'no timeout'));
+  const flaw = missingTimeout(program, start);
   const givesUp = totalCalls === 1 ? 'raise  # no retries' : `if past_deadline(${seconds(deadlineMs)}): raise`;
   return [
     { text: 'def get_tasks():  # KazooRetry, sketched' },

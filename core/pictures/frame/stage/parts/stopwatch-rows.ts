@@ -76,9 +76,11 @@ function timeoutRow({ timeoutMs }: Stopwatch, call: TimedCall | undefined, tookM
 }
 
 function hangUpRow(dueMs: number, tookMs: number): TimerRow {
-  const names = ['kazoo’s silence timer', 'Silence timer', 'Silence'];
+  const names = ['2/3 of session timeout', '2/3 of session', 'Session'];
   if (dueMs <= 0) return { ...timer(names, 0, 0), notes: ['fired before the call began', 'fired earlier'] };
-  return timer(names, dueMs, tookMs, Math.round(tookMs) >= Math.round(dueMs));
+  const row = timer(names, dueMs, tookMs, Math.round(tookMs) >= Math.round(dueMs));
+  // The silence may have begun before the call, so this can be less than the timer's full length.
+  return row.hasFired ? row : { ...row, notes: [`due after ${seconds(dueMs)}`, ...row.notes] };
 }
 
 export function elapsedMs({ call, timeoutMs = 0 }: PartOf<'stopwatch'>, now: Instant): number {
