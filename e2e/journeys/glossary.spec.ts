@@ -1,5 +1,6 @@
 import { expect, test } from 'playwright/test';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
+import { fallacyClip } from '../../lessons/extras/fallacies/clip.ts';
 import { glossary } from '../../lessons/kit/story/glossary.ts';
 import { violations } from './violations.ts';
 
@@ -47,7 +48,7 @@ test('a fallacy on the home page leads to that fallacy', async ({ page }) => {
   await expect(page.getByRole('heading', { name: /Topology doesn.t change/ })).toBeInViewport();
 });
 
-for (const { id, believed, fault, levels, fixes, cure, rule } of fallacies)
+for (const { id, believed, fault, levels, fixes, cure, blame, rule } of fallacies)
   test(`by keyboard, on a phone, the reader breaks and cures “${believed}”`, async ({ page }) => {
     await page.setViewportSize({ width: 360, height: 740 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -60,18 +61,38 @@ for (const { id, believed, fault, levels, fixes, cure, rule } of fallacies)
     if (levels.length > 2) await item.getByRole('slider', { name: fault }).press('End');
     else await item.getByRole('switch', { name: fault }).press('Space');
     await expect(verdict).toContainText('✗');
-    await expect(item.getByRole('group', { name: 'Code' })).toContainText('at fault');
+    await expect(item.getByRole('group', { name: 'Code' })).toContainText(blame?.label ?? 'at fault');
     await expect(item.getByText(rule)).toBeHidden();
 
     for (const fix of fixes) {
       await item.getByRole('radio', { name: new RegExp(`^${fix.label}( works| does harm)?$`) }).press('Space');
       await expect(item.getByRole('insertion')).toHaveText(fix.text);
       await expect(verdict).toContainText(fix.id === cure ? '✓' : '✗');
+      for (const part of [item.getByRole('insertion'), item.getByRole('radiogroup'), verdict])
+        await expect(part).toBeInViewport({ ratio: 0.95 });
     }
     await expect(item.getByText(rule)).toBeVisible();
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
     if (id === 'latency') expect(await violations(page)).toEqual([]);
   });
+
+test('on a phone, controls that are used before the script has loaded take effect', async ({ page }) => {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.route('**/*.{js,ts}', (route) => released.then(() => route.continue()));
+  await page.goto('fallacies.html', { waitUntil: 'commit' });
+  const first = page.getByRole('switch', { name: 'Lose two messages' });
+  await expect(first).toBeInViewport({ ratio: 1 });
+  await first.press('Space');
+  await page.getByRole('slider', { name: 'Move Redis away' }).press('End');
+  release();
+  for (const [id, harm] of Object.entries({ reliable: 'Bo never paid', latency: 'waited 640' })) {
+    await page.locator(`#${id} .figure`).scrollIntoViewIfNeeded();
+    await expect(page.locator(`#${id}`).getByRole('status')).toContainText(harm);
+  }
+  await expect(first).toBeChecked();
+});
 
 test('only a fallacy on screen runs, and it can be paused and stepped to its verdict', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -81,8 +102,13 @@ test('only a fallacy on screen runs, and it can be paused and stepped to its ver
   await item.getByRole('switch').click();
   await item.getByRole('button', { name: 'Pause' }).click();
   await expect(item.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await item.getByRole('slider', { name: 'Time' }).press('Home');
   await expect(item.getByRole('status')).toBeEmpty();
-  for (let step = 0; step < 16; step++) await item.getByRole('button', { name: 'Step', exact: true }).click();
+  for (const { text } of fallacyClip('reliable', { level: 1 }).steps) {
+    await item.getByRole('button', { name: 'Step', exact: true }).click();
+    await expect(item.getByRole('status')).toHaveText(text);
+  }
+  await item.getByRole('button', { name: 'Step', exact: true }).click();
   await expect(item.getByRole('status')).toContainText('Bo never paid');
   await expect(page.locator('#homogeneous').getByRole('img')).toHaveCount(0);
 

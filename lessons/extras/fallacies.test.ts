@@ -4,6 +4,8 @@ import { textWidth } from '../../core/pictures/frame/figure/shape.ts';
 import { lessons } from '../index.ts';
 import { type Fallacy, fallacies, linkedLessons } from './fallacies.ts';
 import { fallacyClip } from './fallacies/clip.ts';
+import { cost, workers } from './fallacies/cost.ts';
+import { latency, pageLoad } from './fallacies/latency.ts';
 import { reliable } from './fallacies/reliable.ts';
 import { runFallacy } from './fallacies/run.ts';
 import { figureSizes } from './fallacies/sheet.ts';
@@ -15,7 +17,7 @@ const headings: Record<Fallacy['id'], [string, string, string]> = {
     'Cleo is charged twice.',
     '4 orders shipped, each paid once.',
   ],
-  latency: ['3 customers waited 640 ms.', '3 customers waited 600 ms.', 'Every page loads within 80 ms.'],
+  latency: ['3 customers waited 640 ms.', '1 customer waited 640 ms.', 'Every page loads within 80 ms.'],
   bandwidth: [
     '4 orders waited for more than 1 s.',
     '4 orders waited for more than 1 s.',
@@ -24,7 +26,7 @@ const headings: Record<Fallacy['id'], [string, string, string]> = {
   secure: ['4 books sold for $1.', '4 books sold for $1.', '6 books sold for $20.'],
   topology: ['3 orders failed.', '3 orders failed.', 'All 6 orders are served.'],
   administrator: ['7 orders packed twice.', '7 orders packed twice.', '10 orders packed, each once.'],
-  cost: ['The bill is $175 a month.', 'An order waited 1.5 s.', 'Orders are picked up at once, for $4 a month.'],
+  cost: ['The bill is $175 a month.', 'An order waited 411 ms.', 'Orders are picked up at once, for $4 a month.'],
   homogeneous: [
     '2 parcels went to the wrong house.',
     '2 parcels went to the wrong house.',
@@ -58,6 +60,18 @@ describe.each(fallacies)('$believed', ({ id, levels, fixes, cure, code }) => {
   test('has fixes that each change one line', () => {
     for (const { line, text } of fixes)
       expect(code.with(line, text).filter((own, at) => own !== code[at])).toEqual([text]);
+  });
+
+  test('narrates steps that all differ, within every run', () => {
+    for (const level of levels)
+      for (const fix of [undefined, ...fixes]) {
+        const { steps, startMs, endMs } = fallacyClip(id, { level, fix: fix?.id });
+        const texts = steps.map(({ text }) => text);
+        expect(texts.length).toBeGreaterThan(0);
+        expect(texts).toEqual([...new Set(texts)]);
+        expect(texts.join(' ')).not.toMatch(/NaN|undefined|Infinity/);
+        expect(steps.filter(({ atMs, text }) => !text || atMs <= startMs || atMs >= endMs)).toEqual([]);
+      }
   });
 
   test('keeps every label whole and inside its picture, in every run', () => {
@@ -94,9 +108,35 @@ test('the key cures random losses too, and a plain retry doesn’t', () => {
   expect(harmedRuns('retry')).toBeGreaterThan(15);
 });
 
-test('the article’s cache fills while Redis answers within its timeout, and never beyond that', () => {
-  expect(fallacyClip('latency', { level: 40, fix: 'cache' }).verdict.why).toContain('fills the local cache');
-  expect(fallacyClip('latency', { level: 60, fix: 'cache' }).verdict.why).toContain('never fills');
+test('a local cache spares every customer but the first', () => {
+  const run = runFallacy(latency, { level: 80, fix: 'cache' });
+  expect(range(3).map((page) => pageLoad(run, page)!.tookMs)).toEqual([640, 0, 0]);
+});
+
+test('at the highest price, no length of sleep meets both targets', () => {
+  const isGood = (sleepMs: number): boolean => {
+    const tuned: typeof cost = {
+      ...cost,
+      scenario: (choice) => {
+        const scenario = cost.scenario(choice);
+        const sleepers = workers.map((name) => [name, { ...scenario.actors[name]!, input: { sleepMs, waits: false } }]);
+        return { ...scenario, actors: { ...scenario.actors, ...Object.fromEntries(sleepers) } };
+      },
+    };
+    return cost.judge(runFallacy(tuned, { level: 100 })).isGood;
+  };
+  expect(
+    range(80)
+      .map((step) => 25 * (step + 1))
+      .filter(isGood),
+  ).toEqual([]);
+});
+
+test('the calls to the queue add up', () => {
+  for (const fix of [undefined, 'wait']) {
+    const [calls, found, others] = fallacyClip('cost', { level: 100, fix }).verdict.why.match(/\d+/g)!.map(Number);
+    expect(found! + others!).toBe(calls);
+  }
 });
 
 test('compression only postpones a full link', () => {

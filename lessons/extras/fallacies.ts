@@ -13,6 +13,8 @@ export interface FallacyFix {
 export interface Fallacy {
   id: 'reliable' | 'latency' | 'bandwidth' | 'secure' | 'topology' | 'administrator' | 'cost' | 'homogeneous';
   believed: string;
+  /** One line on a phone. */
+  truth: string;
   /** What the system does, and what counts as working. */
   setting: string;
   /** How to read its picture. */
@@ -25,14 +27,16 @@ export interface Fallacy {
   /** A slider's value in words. */
   formatLevel?: (level: number) => string;
   fixes: readonly FallacyFix[];
-  /** The fix that holds at every level. The line that it changes is the one at fault. */
+  /** The fix that holds at every level. The line that it changes is the one at fault, unless `blame` says otherwise. */
   cure: string;
+  /** The lines at fault and what they lack, if the cure supplies that from another line. */
+  blame?: { lines: readonly number[]; label: string };
   rule: string;
   /** The rule in a few words, for the summary. */
   remedy: string;
   /** Where the cure ends, and what the figure leaves out. */
   limits: string;
-  /** What the source article says, and where it is wrong. */
+  /** Introduces the source article, and says where it is wrong. */
   source?: string;
   /** The lesson that repairs the article's design, if that isn't `lesson`. */
   sourceLesson?: string;
@@ -53,6 +57,7 @@ export const fallacies: readonly Fallacy[] = [
   {
     id: 'reliable',
     believed: 'The network is reliable.',
+    truth: 'In fact, any message can get lost.',
     setting: 'A shop tells the bank to charge each customer $20, and ships the order.',
     legend: 'Each row is an order. Blue arrows are charges, and green arrows are the bank’s replies.',
     code: ['def checkout(order):', '  send(charge, order)', '  ship(order)'],
@@ -67,43 +72,46 @@ export const fallacies: readonly Fallacy[] = [
     rule: 'Silence doesn’t tell you whether it happened. Retry until you hear back, with an idempotency key.',
     limits:
       'The parcel waits for the retry, and the bank has to remember keys. Real retries also need backoff and a deadline.',
-    source: `In “${sourceTitle}”, a network blip lets 2,000 orders through with their payments unconfirmed. The article’s cure is a retry with no key, which is the fix that charges Cleo twice. It comes to keys much later, and never adds one to that call.`,
+    source: `This example comes from an article, “${sourceTitle}”. Its advice is to retry, but its retry has no key. That is the fix that charges Cleo twice.`,
     lesson: 'did-it-happen',
     terms: ['timeout', 'idempotent'],
   },
   {
     id: 'latency',
     believed: 'Latency is zero.',
-    setting: 'The shop’s front page shows 8 prices from a Redis cache. It should load within 200 ms.',
+    truth: 'In fact, every round trip takes time.',
+    setting: 'The shop’s front page reads 8 prices from Redis. It should load within 200 ms.',
     legend: 'Three customers load the page. Each block is one wait for an answer, drawn to scale.',
     code: ['def front_page(ids):', '  prices = map(redis.get, ids)', '  return render(prices)'],
     fault: 'Move Redis away',
     levels: [5, 10, 20, 30, 40, 60, 70, 80],
     formatLevel: (ms) => `${ms} ms a trip`,
     fixes: [
-      { id: 'cache', label: 'Local cache and timeout', line: 1, text: '  prices = map(local_first.get, ids)' },
+      { id: 'cache', label: 'Cache them locally', line: 1, text: '  prices = map(cached(redis.get), ids)' },
       { id: 'batch', label: 'Ask for all 8 at once', line: 1, text: '  prices = redis.mget(ids)' },
     ],
     cure: 'batch',
     remedy: 'Batch your round trips.',
     rule: 'You pay for latency once per round trip. Count the trips, and batch them.',
-    limits: 'One trip remains, and you can batch only lookups that don’t depend on each other.',
-    source: `The local cache is from “${sourceTitle}”. It gives Redis 50 ms, and then falls back on a slower store. But it never keeps the fallback’s answers, so it can’t fill while Redis is slow. Ours starts empty, as after a deploy. Try it at 40 ms, and at 60 ms.`,
+    limits:
+      'One trip remains, and you can batch only lookups that don’t depend on each other. A local cache on top saves that trip too, but its prices can be stale.',
+    source: `The idea of a local cache comes from an article, “${sourceTitle}”. Its version has a bug that ours leaves out: when Redis is slow, it asks another store and never keeps the answer, so the cache doesn’t fill.`,
     sourceLesson: 'latency-aware-cache',
-    terms: ['fallback', 'deadline'],
+    terms: ['stale'],
   },
   {
     id: 'bandwidth',
     believed: 'Bandwidth is infinite.',
+    truth: 'In fact, a link can fill up.',
     setting:
       'The shop sends its catalogue to the warehouse every second. Orders share that connection, and should get out within 1 s.',
-    legend: 'Each second adds a catalogue to the line, drawn to scale, and an order behind it.',
+    legend: 'Catalogues and orders wait in one queue, and leave it on the right. Catalogues are drawn to scale.',
     code: ['def sync():  # every second', '  rows = db.all_products()', '  warehouse.send(rows)'],
     fault: 'Grow the catalogue',
     levels: [100, 300, 600, 1000, 1500, 2000, 2500, 3000],
     formatLevel: (kilobytes) => `${kilobytes / 1000} MB`,
     fixes: [
-      { id: 'changes', label: 'Send only what changed', line: 1, text: '  rows = db.changed_products()' },
+      { id: 'changes', label: 'Send only changes', line: 1, text: '  rows = db.changed_products()' },
       { id: 'gzip', label: 'Compress it', line: 2, text: '  warehouse.send(gzip(rows))' },
     ],
     cure: 'changes',
@@ -116,6 +124,7 @@ export const fallacies: readonly Fallacy[] = [
   {
     id: 'secure',
     believed: 'The network is secure.',
+    truth: 'In fact, strangers can connect too.',
     setting: 'The shop logs in to ZooKeeper, and keeps a book’s price in a znode, which is like a small file.',
     legend: 'The padlocks show who may change each znode. Below is what each book sold for.',
     code: ['zk = connect(login)', 'zk.create("/shop")', 'zk.create("/shop/price", 20)', 'sell(zk.get("/shop/price"))'],
@@ -126,6 +135,7 @@ export const fallacies: readonly Fallacy[] = [
       { id: 'all', label: 'Protect every znode', line: 0, text: 'zk = connect(login, default_acl=MINE)' },
     ],
     cure: 'all',
+    blame: { lines: [1, 2], label: 'no ACL' },
     remedy: 'Give everything an ACL.',
     rule: 'Logging in protects nothing until an access list (ACL) demands it. Protect every znode, and its parent too.',
     limits:
@@ -135,6 +145,7 @@ export const fallacies: readonly Fallacy[] = [
   {
     id: 'topology',
     believed: 'Topology doesn’t change.',
+    truth: 'In fact, servers come and go.',
     setting: 'At startup, the shop looks up its stock server in ZooKeeper. Each order then reserves an item there.',
     legend: 'ZooKeeper has the address, and the shop has a copy. Each arrow is a call.',
     code: ['server = zk.get("/stock")', 'def checkout(order):', '  call(server, order)'],
@@ -154,16 +165,11 @@ export const fallacies: readonly Fallacy[] = [
   {
     id: 'administrator',
     believed: 'There is one administrator.',
+    truth: 'In fact, others can overrule you.',
     setting:
-      'Ana packs orders under a ZooKeeper lock, and Bo stands by. She asks for a 20 s session, so the lock survives 11 s offline.',
-    legend: 'Time runs to the right. Ana’s session counts down from her last contact with ZooKeeper.',
-    code: [
-      'zk = connect(session=20)',
-      'timeout = 20',
-      'with zk.lock("/packing"):',
-      '  while zk.silent_for() < timeout - 2:',
-      '    pack_next_order()',
-    ],
+      'Ana holds a lock and packs orders. Her link to ZooKeeper will drop for 11 s. If her session runs out, Bo takes over.',
+    legend: 'Above is the length of Ana’s session. Below is who has the lock, and who packs which order.',
+    code: ['zk = connect(session=20)', 'timeout = 20', 'while seconds_offline() < timeout - 2:', '  pack_next_order()'],
     fault: 'Let ops cap sessions',
     levels: [40, 20, 10, 8, 6, 4],
     formatLevel: (seconds) => `at most ${seconds} s`,
@@ -181,31 +187,33 @@ export const fallacies: readonly Fallacy[] = [
   {
     id: 'cost',
     believed: 'Transport cost is zero.',
-    setting:
-      'Four workers ask a queue for orders. An order should be picked up within 1 s, and the budget is $25 a month.',
+    truth: 'In fact, you pay for every call.',
+    setting: 'Four workers poll a queue. They should pick up each order within 100 ms, on a budget of $25 a month.',
     legend: 'Time runs to the right. Each blue stroke is a call, and each parcel is an order.',
-    code: ['while True:', '  order = queue.receive()', '  if order: pack(order)', '  else: sleep(0.05)'],
+    code: ['while True:', '  order = queue.receive()', '  if order: confirm(order)', '  else: sleep(0.05)'],
     fault: 'Pay for each call',
     levels: [0, 10, 20, 40, 60, 80, 100],
     formatLevel: (cents) => (cents === 0 ? 'free' : `$${(cents / 100).toFixed(2)} a million`),
     fixes: [
-      { id: 'sleep', label: 'Sleep longer', line: 3, text: '  else: sleep(2)' },
+      { id: 'sleep', label: 'Sleep longer', line: 3, text: '  else: sleep(0.5)' },
       { id: 'wait', label: 'Wait at the queue', line: 1, text: '  order = queue.receive(wait=True)' },
     ],
     cure: 'wait',
     remedy: 'Wait instead of polling.',
     rule: 'A call that finds nothing still costs money and server time. Wait to be told, instead of polling.',
-    limits: 'The bill is these five seconds, repeated for 30 days. Each waiting worker keeps a connection open.',
+    limits:
+      'At $1 a million, no length of sleep meets both targets. If orders can wait half a second, sleeping longer is fine. Each waiting worker keeps a connection open. The bill is these five seconds, repeated for 30 days.',
     lesson: 'thundering-herd',
     terms: ['watch'],
   },
   {
     id: 'homogeneous',
     believed: 'The network is homogeneous.',
+    truth: 'In fact, not every stack is like yours.',
     setting:
       'The shop sends each order’s 64-bit id to a courier, who looks up the address. Both are written in Python.',
     legend: 'Each row is a parcel: the id that was sent, the id that was read, and where it went.',
-    code: ['def dispatch(order):', '  id = order.id  # 9007199254740993', '  courier.send(json.dumps(id))'],
+    code: ['def dispatch(order):', '  id = order.id', '  courier.send(json.dumps(id))'],
     fault: 'Port the courier to JavaScript',
     levels: offOrOn,
     fixes: [
@@ -217,7 +225,7 @@ export const fallacies: readonly Fallacy[] = [
     rule: 'The same bytes can mean something else to another stack. Send ids as strings, and test with each client.',
     limits:
       'The rounding is real: your browser’s JSON.parse does it in this run. It starts above 2⁵³, so tests with small ids pass.',
-    terms: ['client-library'],
+    terms: [],
   },
 ];
 

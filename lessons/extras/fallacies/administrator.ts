@@ -12,12 +12,14 @@ import { counted } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
   steadyNetwork,
+  stepsAt,
   timer,
   withSession,
 } from './run.ts';
@@ -64,7 +66,7 @@ const packer = reactor<Packer>('packer', {
   replied: (state, { id, error, nowMs }: Clocked<Replied>) => {
     if (id === 'claim') return error ? emits(submit('wait', { op: 'exists', path, watch: true })) : goOn(state, nowMs);
     if (id === 'wait' || error) return noChange;
-    return { change: { contactMs: Number(id) }, effects: [note('contact', 0, id)] };
+    return { change: { contactMs: Number(id) }, effects: [] };
   },
   take: (_, { order }: { order: number }) => ({
     change: { order },
@@ -106,8 +108,32 @@ function judge(run: FallacyRun): FallacyVerdict {
     why:
       notesOf(run, 'stopped').length > 0
         ? `Ana knows that she has only ${granted}, and stops in time. Packing pauses until Bo has the lock.`
-        : `Ana’s session of ${granted} outlasts the outage, so the lock stays hers.`,
+        : `Ana’s session of ${granted} outlasts her ${formatDuration(outage.toMs - outage.fromMs)} offline, so the lock stays hers.`,
   };
+}
+
+/** When Ana's session ran out, if it has. */
+export function expiryMs({ zooKeeper }: FallacyRun): number | undefined {
+  return zooKeeper.find(({ change }) => change === 'expired')?.atMs;
+}
+
+function narrate(run: FallacyRun): FallacyStep[] {
+  const { askedMs, grantedMs } = timeoutsOf(run);
+  const packs = notesOf(run, 'packs');
+  const repeats = packs.filter(({ item }, at) => packs.findIndex((own) => own.item === item) < at);
+  const expiredMs = expiryMs(run);
+  return [
+    ...stepsAt(
+      packs.slice(0, 1),
+      () =>
+        `Ana asks for a ${formatDuration(askedMs)} session, and is given ${formatDuration(grantedMs)}. She takes the lock and starts packing.`,
+    ),
+    { atMs: outage.fromMs, text: 'Ana’s link to ZooKeeper drops, and her session starts to run out.' },
+    ...stepsAt(notesOf(run, 'stopped'), () => 'Ana knows that her session is nearly over, and stops packing.'),
+    ...(expiredMs === undefined ? [] : [{ atMs: expiredMs, text: 'Ana’s session ends, so the lock goes to Bo.' }]),
+    ...stepsAt(repeats.slice(0, 1), ({ item }) => `Ana and Bo both pack order ${item + 1}.`),
+    { atMs: outage.toMs, text: 'Ana’s link is back.' },
+  ];
 }
 
 export const administrator: FallacySystem = {
@@ -137,4 +163,5 @@ export const administrator: FallacySystem = {
     };
   },
   judge,
+  narrate,
 };

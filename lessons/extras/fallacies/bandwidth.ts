@@ -8,12 +8,15 @@ import { counted } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
+  runUntil,
   steadyNetwork,
+  stepsAt,
   timer,
 } from './run.ts';
 
@@ -55,18 +58,28 @@ const connection = reactor<{ freeAtMs: number }>('connection', {
 
 function sync(catalogue: number, fix: string | undefined): Pick<Send, 'name' | 'kilobytes'> {
   if (fix === 'changes') return { name: 'changes', kilobytes: catalogue * changedShare };
-  if (fix === 'gzip') return { name: 'compressed', kilobytes: catalogue / gzipRatio };
+  if (fix === 'gzip') return { name: 'gzipped', kilobytes: catalogue / gzipRatio };
   return { name: 'catalogue', kilobytes: catalogue };
 }
 
 export function formatSize(kilobytes: number): string {
-  return kilobytes < 1000 ? `${Math.round(kilobytes)} kB` : `${kilobytes / 1000} MB`;
+  return kilobytes < 1000 ? `${Math.round(kilobytes)}\u00A0kB` : `${Math.round(kilobytes / 10) / 100}\u00A0MB`;
 }
 
 /** @returns how long an order has waited so far, or undefined before it is placed. */
 export function orderWaitMs(run: FallacyRun, round: number): number | undefined {
   const [queued] = notesOf(run, 'order queued', round);
   return queued && (notesOf(run, 'order sent', round)[0]?.atMs ?? run.nowMs) - queued.atMs;
+}
+
+/** @returns the size of a round's catalogue, and how much of it is still to be sent. */
+export function catalogueOf(run: FallacyRun, round: number): { size: number; unsent: number } | undefined {
+  const [queued] = notesOf(run, 'catalogue queued', round);
+  if (!queued) return undefined;
+  const size = Number(queued.value);
+  const freeMs = round === 0 ? 0 : (notesOf(run, 'order sent', round - 1)[0]?.atMs ?? Infinity);
+  const sent = Math.max(0, run.nowMs - Math.max(queued.atMs, freeMs)) * kilobytesPerMs;
+  return { size, unsent: Math.max(0, size - sent) };
 }
 
 function judge(run: FallacyRun): FallacyVerdict {
@@ -82,6 +95,25 @@ function judge(run: FallacyRun): FallacyVerdict {
     heading: `${counted(late, 'orders')} waited for more than ${formatDuration(limitMs)}.`,
     why: `${load} The backlog only grows, and tiny orders wait behind it.`,
   };
+}
+
+function narrate(run: FallacyRun): FallacyStep[] {
+  const backlogAt = (atMs: number): number =>
+    sum(range(rounds).map((round) => catalogueOf(runUntil(run, atMs), round)?.unsent ?? 0));
+  return [
+    ...stepsAt(
+      notesOf(run, 'catalogue queued', 0),
+      ({ value }) => `The first sync puts ${formatSize(Number(value))} into the queue.`,
+    ),
+    ...stepsAt(
+      notesOf(run, 'order queued').filter(({ atMs }) => backlogAt(atMs) > 0),
+      ({ item, atMs }) => `Order ${item + 1} joins the queue, behind ${formatSize(backlogAt(atMs))}.`,
+    ),
+    ...stepsAt(
+      notesOf(run, 'order sent'),
+      ({ item }) => `Order ${item + 1} gets out after ${formatDuration(orderWaitMs(run, item)!)}.`,
+    ),
+  ];
 }
 
 export const bandwidth: FallacySystem = {
@@ -101,4 +133,5 @@ export const bandwidth: FallacySystem = {
     };
   },
   judge,
+  narrate,
 };

@@ -21,6 +21,7 @@ import { topology } from './topology.ts';
 import {
   type FallacyChoice,
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   runFallacy,
@@ -43,7 +44,18 @@ const figures: Record<Fallacy['id'], [FallacySystem, (sheet: FallacySheet, run: 
 export interface FallacyClip extends Pick<FallacySystem, 'startMs' | 'speed'> {
   endMs: number;
   verdict: FallacyVerdict;
+  /** In order, each at an instant of its own. */
+  steps: FallacyStep[];
   draw: (atMs: number, size: { width: number; height: number }) => Shape[];
+}
+
+/** Steps at the same instant become one. */
+function inOrder(steps: readonly FallacyStep[]): FallacyStep[] {
+  const instants = [...new Set(steps.map(({ atMs }) => atMs))].toSorted((a, b) => a - b);
+  return instants.map((atMs) => ({
+    atMs,
+    text: steps.flatMap((step) => (step.atMs === atMs ? [step.text] : [])).join(' '),
+  }));
 }
 
 export function fallacyClip(id: Fallacy['id'], choice: FallacyChoice): FallacyClip {
@@ -54,6 +66,7 @@ export function fallacyClip(id: Fallacy['id'], choice: FallacyChoice): FallacyCl
     speed: system.speed,
     endMs: system.endOf?.(run) ?? run.nowMs,
     verdict: system.judge(run),
+    steps: inOrder(system.narrate(run)),
     draw(atMs, { width, height }) {
       const sheet = new FallacySheet(width, height);
       drawRun(sheet, runUntil(run, atMs));

@@ -3,7 +3,17 @@
 import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
 import { counted } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
-import { budgetDollars, callsOf, endMs, limitMs, monthlyDollars, ordersAtMs, orderWaitMs, workers } from './cost.ts';
+import {
+  budgetDollars,
+  callsOf,
+  emptyReplies,
+  endMs,
+  limitMs,
+  monthlyDollars,
+  ordersAtMs,
+  orderWaitMs,
+  workers,
+} from './cost.ts';
 import { type FallacyRun, notesOf } from './run.ts';
 import type { FallacySheet } from './sheet.ts';
 
@@ -15,15 +25,14 @@ export function drawCost(sheet: FallacySheet, run: FallacyRun): void {
   const xOf = (atMs: number): number => left + (atMs / endMs) * (width - left - 10);
   const panel = { x: 0, y: 0, width, height: height - 78 };
   const pitch = (panel.height - 78) / workers.length;
-  const empty = notesOf(run, 'empty').length;
+  const empty = emptyReplies(run).length;
   sheet.panel(panel, `${counted(callsOf(run).length, 'calls')} to the queue, ${empty} for nothing`, 'lit');
   sheet.write('', [9, 46], 'Pickup', 'start');
   for (const [order, atMs] of ordersAtMs.entries()) {
     if (atMs > run.nowMs) continue;
     const waitMs = orderWaitMs(run, order);
     const tone = waitMs > limitMs ? 'harm' : 'holds';
-    const y = 41 + (order % 2) * 8;
-    sheet.bar(`fill ${tone}`, xOf(atMs), y, Math.max(4, xOf(atMs + waitMs) - xOf(atMs)), 6);
+    sheet.bar(`fill ${tone}`, xOf(atMs), 44, Math.max(4, xOf(atMs + waitMs) - xOf(atMs)), 6);
     sheet.text(`strong ${tone}`, [xOf(atMs), 65], formatDuration(waitMs), 13, 'start');
   }
   for (const [at, name] of workers.entries()) {
@@ -50,7 +59,7 @@ function drawCalls(
     if (waited > 70)
       sheet.label('waits', [xOf(sentMs) + waited / 2, y], sheet.isWide && waited > 140 ? 'one call, waiting' : 'waits');
     const untilNext = xOf(calls[at + 1]?.sentMs ?? run.nowMs) - xOf(sentMs);
-    if (untilNext - waited > 70) sheet.text('', [xOf(sentMs) + untilNext / 2, y], 'asleep');
+    if (untilNext - waited > 52) sheet.text('', [xOf(sentMs) + untilNext / 2, y], 'asleep');
   }
   for (const { atMs } of notesOf(run, 'took').filter(({ by }) => by === worker))
     sheet.parcel('holds', [xOf(atMs) - 8, y], 8);

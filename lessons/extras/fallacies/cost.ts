@@ -7,19 +7,22 @@ import { counted, formatCount } from '../../../core/text/count.ts';
 import { dayMs, formatDuration } from '../../../core/text/duration.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
+  runUntil,
   steadyNetwork,
+  stepsAt,
   timer,
 } from './run.ts';
 
 export const workers = range(4).map((index) => `worker-${index + 1}`);
 export const ordersAtMs = [500, 1700, 2700, 3700];
 export const endMs = 5000;
-export const limitMs = 1000;
+export const limitMs = 100;
 export const budgetDollars = 25;
 
 interface Worker {
@@ -35,7 +38,7 @@ function receive({ waits }: Worker): ReactorPlan<Worker> {
 const worker = reactor<Worker>('worker', {
   begin: receive,
   worked: receive,
-  empty: ({ sleepMs }) => emits<{ type: string }>(note('empty'), timer('sleep', sleepMs)),
+  empty: ({ sleepMs }) => emits(timer('sleep', sleepMs)),
   take: (state, { order }: { order: number }) => emits(note('took', order), ...receive(state).effects),
 });
 
@@ -57,8 +60,13 @@ const queue = reactor<Queue>('queue', {
     orders.length > 0 || waits ? match({ orders, waiting: [...waiting, from] }) : emits(post(from, { type: 'empty' })),
 });
 
-export function callsOf({ messages }: FallacyRun): FallacyRun['messages'] {
-  return messages.filter(({ to }) => to === 'queue');
+/** The calls that have reached the queue. */
+export function callsOf({ messages, nowMs }: FallacyRun): FallacyRun['messages'] {
+  return messages.filter(({ to, arrivedMs }) => to === 'queue' && arrivedMs <= nowMs);
+}
+
+export function emptyReplies({ messages }: FallacyRun): FallacyRun['messages'] {
+  return messages.filter(({ body }) => body.type === 'empty');
 }
 
 /** What the calls so far add to the bill for a month of runs like this one. */
@@ -74,32 +82,47 @@ export function orderWaitMs(run: FallacyRun, order: number): number {
 function judge(run: FallacyRun): FallacyVerdict {
   const dollars = monthlyDollars(run);
   const longestMs = Math.max(...ordersAtMs.map((_, order) => orderWaitMs(run, order)));
-  const empty = notesOf(run, 'empty').length;
-  const calls = `${counted(callsOf(run).length, 'calls')} for ${ordersAtMs.length} orders`;
+  const empty = emptyReplies(run).length;
+  const found = notesOf(run, 'took').length;
+  const calls = `Of ${counted(callsOf(run).length, 'calls')}, ${found} got an order`;
   if (longestMs > limitMs)
     return {
       isGood: false,
       heading: `An order waited ${formatDuration(longestMs)}.`,
-      why: `The bill is only $${dollars}, but orders now sit in the queue while the workers sleep.`,
+      why: `The bill is $${dollars}, but orders sit in the queue while the workers sleep. Polling trades money for delay.`,
     };
   const isAffordable = dollars <= budgetDollars;
   return {
-    isGood: isAffordable && notesOf(run, 'took').length === ordersAtMs.length,
+    isGood: isAffordable && found === ordersAtMs.length,
     heading: isAffordable
       ? `Orders are picked up at once, for $${dollars} a month.`
       : `The bill is $${dollars} a month.`,
     why:
       empty === 0
-        ? `${calls}. The queue holds each call until it has something to say.`
-        : `${calls}. ${formatCount(empty)} came back empty, and ${run.level > 0 ? 'each one is billed' : 'nobody is counting'}.`,
+        ? `${calls} and ${callsOf(run).length - found} are still waiting. The queue holds a call until it has an order.`
+        : `${calls} and ${formatCount(empty)} came back empty. ${run.level > 0 ? 'Each one is billed' : 'Nobody is counting'}.`,
   };
+}
+
+function narrate(run: FallacyRun): FallacyStep[] {
+  const opening =
+    emptyReplies(run).length > 0
+      ? 'The queue is empty, so the first worker sleeps and will call again.'
+      : 'The queue is empty, so it holds the first worker’s call open.';
+  return [
+    { atMs: callsOf(run)[0]!.arrivedMs, text: opening },
+    ...stepsAt(notesOf(run, 'took'), ({ item, atMs }) => {
+      const calls = counted(callsOf(runUntil(run, atMs)).length, 'calls');
+      return `Order ${item + 1} is picked up after ${formatDuration(orderWaitMs(run, item))}. That makes ${calls} so far.`;
+    }),
+  ];
 }
 
 export const cost: FallacySystem = {
   startMs: 0,
   speed: 1.1,
   scenario: ({ fix }) => {
-    const app = participant(worker, { sleepMs: fix === 'sleep' ? 2000 : 50, waits: fix === 'wait' });
+    const app = participant(worker, { sleepMs: fix === 'sleep' ? 500 : 50, waits: fix === 'wait' });
     return {
       actors: {
         ...Object.fromEntries(workers.map((name) => [name, app])),
@@ -115,4 +138,5 @@ export const cost: FallacySystem = {
     };
   },
   judge,
+  narrate,
 };

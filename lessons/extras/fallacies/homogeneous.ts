@@ -5,12 +5,14 @@ import { reactor } from '../../../core/machines/workload/reactor.ts';
 import { counted } from '../../../core/text/count.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
   steadyNetwork,
+  stepsAt,
   timer,
 } from './run.ts';
 
@@ -64,6 +66,14 @@ function judge(run: FallacyRun): FallacyVerdict {
   };
 }
 
+function narrate(run: FallacyRun): FallacyStep[] {
+  return stepsAt(notesOf(run, 'delivered'), ({ item, value }) =>
+    value === ids[item]
+      ? `The courier reads ${customers[item]}’s id exactly, and finds the right house.`
+      : `The courier rounds ${customers[item]}’s id to ${value}. That is ${customers[ids.indexOf(value)]}’s, so the parcel goes there.`,
+  );
+}
+
 export const homogeneous: FallacySystem = {
   startMs: 0,
   speed: 1,
@@ -75,4 +85,5 @@ export const homogeneous: FallacySystem = {
     endMs: 4200,
   }),
   judge,
+  narrate,
 };

@@ -21,9 +21,10 @@ export function drawLatency(sheet: FallacySheet, run: FallacyRun): void {
     const y = top + 26 + page * pitch;
     sheet.rect('box', { x: 0, y, width: sheet.width, height: 22 }, 3);
     sheet.write('strong ink', [0, y + 34], `${name}’s page`, 'start');
-    sheet.line('line ink', [limitX, y - 5], [limitX, y + 27]);
     const load = pageLoad(run, page);
     if (load) drawLoad(sheet, load, y);
+    sheet.layer();
+    sheet.line('line ink', [limitX, y - 5], [limitX, y + 27]);
   }
 }
 
@@ -48,14 +49,7 @@ function drawServers(sheet: FallacySheet, run: FallacyRun, height: number): void
   }
   drawPage(sheet, run, shop);
   const stored = notesOf(run, 'stored').length;
-  const usesDatabase = notesOf(run, 'asks').some(({ value }) => value === 'database');
-  if (usesDatabase) {
-    sheet.panel({ x: left + nearest, y: height - size.height, ...size }, 'Database');
-    sheet.arrow('ink', [left, height - 18], [left + nearest, height - 18]);
-  }
-  const cache = `${sheet.isWide ? 'local ' : ''}cache: ${stored > 0 ? stored : 'empty'}`;
-  if (stored > 0 || usesDatabase)
-    sheet.write(`strong ${stored > 0 ? 'holds' : 'harm'}`, [centreOf(shop), height - 14], cache);
+  if (stored > 0) sheet.write('strong holds', [centreOf(shop), height - 14], `${stored} cached`);
 }
 
 /** The page that is loading, with a tag for each price that it has. */
@@ -73,24 +67,22 @@ function drawPage(sheet: FallacySheet, run: FallacyRun, shop: Box): void {
 
 function drawLoad(sheet: FallacySheet, { tookMs, waits }: PageLoad, y: number): void {
   const pxPerMs = sheet.width / axisMs;
-  for (const [at, { on, fromMs, toMs, prices }] of waits.entries()) {
+  for (const [at, { fromMs, toMs, prices }] of waits.entries()) {
     const width = (toMs - fromMs) * pxPerMs;
-    const tone = toMs > limitMs ? 'harm' : 'calls';
-    const look = on === 'database' ? 'fill' : `${width > 6 ? 'ground' : 'fill'} ${tone}`;
+    const look = `${width > 6 ? 'ground' : 'fill'} ${toMs > limitMs ? 'harm' : 'calls'}`;
     sheet.rect(look, { x: fromMs * pxPerMs + 0.75, y, width: Math.max(width - 2, Math.min(width, 1)), height: 22 }, 2);
-    const hasTimedOut = waits[at + 1]?.on === 'database';
-    const labels = on === 'database' ? ['db'] : hasTimedOut ? ['timeout', '×'] : [`get ${prices}`, String(prices)];
-    const label = labels.find((text) => textWidth(text, 13) < width - 2) ?? '';
-    sheet.text(on === 'database' ? 'onbar' : 'ink', [fromMs * pxPerMs + width / 2, y + 11], label);
+    const labels = prices > 1 ? [`all ${prices}`] : [`price ${at + 1}`, `#${at + 1}`];
+    // The limit's line may cross the block, so its label takes the wider side.
+    const sides = fromMs < limitMs && limitMs < toMs ? [fromMs, limitMs, toMs] : [fromMs, toMs];
+    const [leftMs, rightMs] = limitMs - fromMs >= toMs - limitMs ? sides : sides.slice(-2);
+    const label = labels.find((text) => textWidth(text, 13) < (rightMs! - leftMs!) * pxPerMs - 1) ?? '';
+    sheet.text('ink', [((leftMs! + rightMs!) / 2) * pxPerMs, y + 11], label);
   }
-  const queries = waits.filter(({ on }) => on === 'database').length;
-  const trips = waits.length - queries;
-  const parts =
-    queries > 0 ? `${counted(trips, 'timeouts')} + ${counted(queries, 'queries')}` : counted(trips, 'round trips');
+  const cost = waits.length > 0 ? `${counted(waits.length, 'round trips')} =` : 'from the cache,';
   sheet.write(
     `strong ${tookMs > limitMs ? 'harm' : 'holds'}`,
     [sheet.width, y + 34],
-    `${parts} = ${formatDuration(tookMs)}`,
+    `${cost} ${formatDuration(tookMs)}`,
     'end',
   );
 }

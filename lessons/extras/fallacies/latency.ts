@@ -1,26 +1,26 @@
 /** Three customers in turn load a page of eight prices from Redis. The level is the round trip, in milliseconds. */
 
 import { range } from '../../../core/collections/range.ts';
-import { emits, noChange, post, type Worked } from '../../../core/machines/plan.ts';
+import { emits, noChange, post } from '../../../core/machines/plan.ts';
 import { type ReactorPlan, reactor } from '../../../core/machines/workload/reactor.ts';
 import { counted } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
   steadyNetwork,
+  stepsAt,
   timer,
 } from './run.ts';
 
 export const visitors = ['Ana', 'Bo', 'Cleo'];
 export const pricesPerPage = 8;
 export const limitMs = 200;
-const redisTimeoutMs = 50;
-const databaseMs = 25;
 const betweenVisitsMs = 150;
 
 interface Shop {
@@ -29,13 +29,10 @@ interface Shop {
   /** The prices that the page still needs. */
   missing: readonly number[];
   local: readonly number[];
-  /** The id of what it waits for. Any other reply or timer is ignored. */
-  awaited: string;
 }
 
 interface Lookup {
   type: string;
-  id: string;
   prices: readonly number[];
 }
 
@@ -43,15 +40,11 @@ function lookUp({ fix, page, local }: Shop, needed: readonly number[]): ReactorP
   const missing = needed.filter((price) => !local.includes(price));
   const progress = note('has', page, pricesPerPage - missing.length);
   if (missing.length === 0)
-    return {
-      change: { page, awaited: 'visit' },
-      effects: [progress, note('loaded', page), timer('visit', betweenVisitsMs)],
-    };
-  const id = `${page}.${missing[0]}`;
-  const request = post('redis', { type: 'get', id, prices: fix === 'batch' ? missing : missing.slice(0, 1) });
+    return { change: { page }, effects: [progress, note('loaded', page), timer('visit', betweenVisitsMs)] };
+  const prices = fix === 'batch' ? missing : missing.slice(0, 1);
   return {
-    change: { page, missing, awaited: id },
-    effects: [progress, note('asks', page, 'redis'), request, ...(fix === 'cache' ? [timer(id, redisTimeoutMs)] : [])],
+    change: { page, missing },
+    effects: [progress, note('asks', page, prices.length), post('redis', { type: 'get', prices })],
   };
 }
 
@@ -61,32 +54,22 @@ function visit(state: Shop, page: number): ReactorPlan<Shop> {
 
 const shop = reactor<Shop>('shop', {
   open: (state) => visit(state, 0),
-  found: (state, { id, prices }: Lookup) => {
-    if (id !== state.awaited) return noChange;
+  found: (state, { prices }: Lookup) => {
     const { change, effects } = lookUp(state, state.missing.slice(prices.length));
     if (state.fix !== 'cache') return { change, effects };
     return { change: { ...change, local: [...state.local, ...prices] }, effects: [note('stored'), ...effects] };
   },
-  worked: (state, { id }: Worked) => {
-    if (id !== state.awaited) return noChange;
-    if (id === 'visit') return visit(state, state.page + 1);
-    // As in the article's cache, the database's answer isn't stored.
-    if (id === 'query') return lookUp(state, state.missing.slice(1));
-    return {
-      change: { awaited: 'query' },
-      effects: [note('asks', state.page, 'database'), timer('query', databaseMs)],
-    };
-  },
+  worked: (state) => visit(state, state.page + 1),
 });
 
 const redis = reactor('redis', {
-  get: (_, { id, prices }: Lookup) => emits(post('shop', { type: 'found', id, prices })),
+  get: (_, { prices }: Lookup) => emits(post('shop', { type: 'found', prices })),
 });
 
 export interface PageLoad {
   tookMs: number;
   /** Times count from the visit. */
-  waits: { on: string; prices: number; fromMs: number; toMs: number }[];
+  waits: { prices: number; fromMs: number; toMs: number }[];
 }
 
 /** @returns undefined before the visit. */
@@ -96,12 +79,8 @@ export function pageLoad(run: FallacyRun, page: number): PageLoad | undefined {
   const visitMs = (asks[0] ?? loaded)?.atMs;
   if (visitMs === undefined) return undefined;
   const endMs = loaded?.atMs ?? run.nowMs;
-  const pricesAt = (atMs: number): number =>
-    (run.messages.find(({ from, sentMs }) => from === 'shop' && sentMs === atMs)?.body as Lookup | undefined)?.prices
-      .length ?? 1;
   const waits = asks.map(({ value, atMs }, at) => ({
-    on: value,
-    prices: pricesAt(atMs),
+    prices: Number(value),
     fromMs: atMs - visitMs,
     toMs: (asks[at + 1]?.atMs ?? endMs) - visitMs,
   }));
@@ -121,12 +100,27 @@ function judge(run: FallacyRun): FallacyVerdict {
 
 function explain(run: FallacyRun, { waits }: PageLoad): string {
   const trip = formatDuration(run.level);
-  if (waits.some(({ on }) => on === 'database'))
-    return 'Every lookup times out, and the database’s answers aren’t stored. So the local cache never fills.';
   if (notesOf(run, 'stored').length > 0)
-    return `The first page makes ${waits.length} trips, and fills the local cache. The others make none.`;
+    return `The cache spares the later customers. But it’s empty after each deploy, so Ana makes all ${waits.length} trips.`;
   if (waits.length === 1) return `One trip of ${trip} brings all ${pricesPerPage} prices.`;
   return `Each lookup waits for the one before: ${waits.length} trips of ${trip}.`;
+}
+
+function narrate(run: FallacyRun): FallacyStep[] {
+  const asks = notesOf(run, 'asks', 0);
+  return [
+    ...stepsAt(
+      asks.slice(0, 1),
+      ({ value }) => `Ana opens the page. The shop asks Redis for ${counted(Number(value), 'prices')}.`,
+    ),
+    ...stepsAt(asks.slice(1, 2), () => 'The first price arrives. Only now does the shop ask for the second.'),
+    ...stepsAt(notesOf(run, 'loaded'), ({ item }) => {
+      const { waits, tookMs } = pageLoad(run, item)!;
+      return waits.length === 0
+        ? `${visitors[item]}’s prices are all in the local cache, so the page loads at once.`
+        : `${visitors[item]}’s page loads after ${counted(waits.length, 'round trips')}, in ${formatDuration(tookMs)}.`;
+    }),
+  ];
 }
 
 export const latency: FallacySystem = {
@@ -134,7 +128,7 @@ export const latency: FallacySystem = {
   speed: 0.35,
   scenario: ({ level, fix }) => ({
     actors: {
-      shop: participant(shop, { fix, page: 0, missing: [], local: [], awaited: '' }),
+      shop: participant(shop, { fix, page: 0, missing: [], local: [] }),
       redis: participant(redis),
     },
     script: [{ atMs: 1, to: 'shop', event: { type: 'open' } }],
@@ -144,4 +138,5 @@ export const latency: FallacySystem = {
   }),
   endOf: ({ notes }) => notes.at(-1)!.atMs + betweenVisitsMs,
   judge,
+  narrate,
 };

@@ -6,12 +6,14 @@ import type { Fault } from '../../../core/simulator/scenario/faults.ts';
 import { counted } from '../../../core/text/count.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
   steadyNetwork,
+  stepsAt,
   timer,
 } from './run.ts';
 
@@ -88,6 +90,26 @@ function judge(run: FallacyRun): FallacyVerdict {
   };
 }
 
+function narrate(run: FallacyRun): FallacyStep[] {
+  const lost = run.messages.filter(({ arrivedMs }) => arrivedMs === Infinity);
+  return [
+    ...lost.map(({ from, body, sentMs }) => ({
+      atMs: sentMs + latencyMs,
+      text: `${buyers[Number(body['order'])]}’s ${from === 'shop' ? 'charge never reaches the bank' : 'charge went through, but the reply is lost'}.`,
+    })),
+    ...stepsAt(notesOf(run, 'charged'), ({ item, atMs }) =>
+      atMs > notesOf(run, 'charged', item)[0]!.atMs
+        ? `The retry looks like a new charge, so ${buyers[item]} pays again.`
+        : `The bank charges ${buyers[item]} $20.`,
+    ),
+    ...stepsAt(
+      notesOf(run, 'recognized'),
+      ({ item }) => `The bank has seen key ${item + 1} before, so it doesn’t charge ${buyers[item]} again.`,
+    ),
+    ...stepsAt(notesOf(run, 'confirmed'), ({ item }) => `The shop hears that ${buyers[item]} has paid.`),
+  ];
+}
+
 export const reliable: FallacySystem = {
   startMs: 0,
   speed: 1,
@@ -104,4 +126,5 @@ export const reliable: FallacySystem = {
     endMs: 4200,
   }),
   judge,
+  narrate,
 };

@@ -53,6 +53,12 @@ export interface FallacyVerdict {
   why: string;
 }
 
+/** An instant that the reader can step to, and what happens then. */
+export interface FallacyStep {
+  atMs: number;
+  text: string;
+}
+
 export interface FallacySystem {
   /** The figure begins here, once the participants have connected. */
   startMs: number;
@@ -62,6 +68,8 @@ export interface FallacySystem {
   /** When the figure ends, if that is before the scenario does. */
   endOf?: (run: FallacyRun) => number;
   judge: (run: FallacyRun) => FallacyVerdict;
+  /** In any order. */
+  narrate: (run: FallacyRun) => FallacyStep[];
 }
 
 /** @param seed the page's scenarios have fixed delays and faults, so their verdicts don't depend on it. */
@@ -105,6 +113,11 @@ export function runUntil({ level, notes, messages, zooKeeper }: FallacyRun, nowM
 
 export function notesOf({ notes }: FallacyRun, what: string, item?: number): FallacyNote[] {
   return notes.filter((own) => own.what === what && (item === undefined || own.item === item));
+}
+
+/** @returns a step for each note. */
+export function stepsAt(notes: readonly FallacyNote[], describe: (note: FallacyNote) => string): FallacyStep[] {
+  return notes.map((own) => ({ atMs: own.atMs, text: describe(own) }));
 }
 
 /** @returns the znode's data, or undefined if it doesn't exist. */

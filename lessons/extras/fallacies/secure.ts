@@ -8,12 +8,14 @@ import { reactor } from '../../../core/machines/workload/reactor.ts';
 import { counted } from '../../../core/text/count.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
   steadyNetwork,
+  stepsAt,
   withSession,
 } from './run.ts';
 
@@ -80,20 +82,39 @@ function judge(run: FallacyRun): FallacyVerdict {
       isGood: false,
       heading: `${counted(cheap.length, 'books')} sold for ${cheap[0]!.value}.`,
       why: wasReplaced
-        ? 'The write is refused, so the stranger deletes the znode and makes a new one. That is up to the parent, which is still open.'
-        : 'The shop logs in, but nobody else has to. By default, anyone who can connect may write any znode.',
+        ? 'The stranger deletes the price and creates a new one. For that, ZooKeeper checks only /shop, which is still open.'
+        : 'The znodes have no access list (ACL) of their own. By default, anyone who can connect may write them.',
     };
   return {
     isGood: sold.length === sales,
     heading: `${counted(sold.length, 'books')} sold for ${price}.`,
     why:
       notesOf(run, 'refused').length > 0
-        ? 'The price and its parent both belong to the shop. The stranger can neither write nor delete it.'
+        ? 'Both creates now get the shop’s ACL. The stranger can neither write the price nor delete it.'
         : 'Only the shop talks to ZooKeeper.',
   };
 }
 
 const protectedBy: Readonly<Record<string, string[]>> = { znode: [pricePath], all: [folderPath, pricePath] };
+
+const answers: Readonly<Record<string, string>> = {
+  'allowed set': `The stranger sets the price to ${strangersPrice}. The znode is open to all, so ZooKeeper accepts.`,
+  'refused set': `The stranger tries to set the price to ${strangersPrice}. Only the shop may, so ZooKeeper refuses.`,
+  'allowed delete': `The stranger deletes the price. A delete needs permission on ${folderPath}, which is open to all.`,
+  'refused delete': `The stranger tries to delete the price. That needs permission on ${folderPath}, so ZooKeeper refuses.`,
+  'allowed create': `The stranger creates a new price of ${strangersPrice}.`,
+};
+
+function narrate(run: FallacyRun): FallacyStep[] {
+  const newPrices = notesOf(run, 'sold').filter(({ value }, at, sold) => value !== sold[at - 1]?.value);
+  return [
+    ...stepsAt(newPrices, ({ value }) => `The shop reads the price, and sells a book for ${value}.`),
+    ...stepsAt(
+      [...notesOf(run, 'allowed'), ...notesOf(run, 'refused')],
+      ({ what, value }) => answers[`${what} ${value}`]!,
+    ),
+  ];
+}
 
 export const secure: FallacySystem = {
   startMs: 2500,
@@ -113,4 +134,5 @@ export const secure: FallacySystem = {
     endMs: 8800,
   }),
   judge,
+  narrate,
 };

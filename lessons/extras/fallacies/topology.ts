@@ -8,12 +8,14 @@ import { type ReactorPlan, reactor } from '../../../core/machines/workload/react
 import { counted } from '../../../core/text/count.ts';
 import {
   type FallacyRun,
+  type FallacyStep,
   type FallacySystem,
   type FallacyVerdict,
   note,
   notesOf,
   participant,
   steadyNetwork,
+  stepsAt,
   timer,
   withSession,
 } from './run.ts';
@@ -97,6 +99,21 @@ function judge(run: FallacyRun): FallacyVerdict {
   };
 }
 
+function narrate(run: FallacyRun): FallacyStep[] {
+  const serverOf = (order: number): string =>
+    run.messages.findLast(({ body }) => body.type === 'reserve' && body['order'] === order)!.to;
+  const handover = [
+    { atMs: announcedMs + latencyMs, text: `A new server starts, and ZooKeeper now has its address, ${newAddress}.` },
+    { atMs: stoppedMs, text: 'The old server shuts down.' },
+  ];
+  return [
+    ...(run.level > 0 ? handover : []),
+    ...stepsAt(notesOf(run, 'follows').slice(1), () => 'The watch has fired, and the shop reads the new address.'),
+    ...stepsAt(notesOf(run, 'served'), ({ item }) => `${serverOf(item)} serves order ${item + 1}.`),
+    ...stepsAt(notesOf(run, 'failed'), ({ item }) => `Order ${item + 1} fails: nobody answers at ${serverOf(item)}.`),
+  ];
+}
+
 export const topology: FallacySystem = {
   startMs: 1500,
   speed: 1.25,
@@ -121,4 +138,5 @@ export const topology: FallacySystem = {
     endMs: 7900,
   }),
   judge,
+  narrate,
 };

@@ -9,8 +9,10 @@
     lessonTitles: Readonly<Record<string, string>>;
     /** Each figure's first frame as HTML, which shows until the simulator has loaded. */
     stills: readonly string[];
+    /** Where the reader has put each control before this script loaded. */
+    earlyPositions?: readonly number[];
   }
-  const { lessonTitles, stills }: Props = $props();
+  const { lessonTitles, stills, earlyPositions = [] }: Props = $props();
   /** Of each fallacy's control, as an index into its levels. */
   let positions = $state.raw(fallacies.map(() => 0));
 
@@ -18,6 +20,7 @@
   onMount(() => {
     const crossed = readStored('bitten')?.match(/\d+/g)?.map(Number) ?? [];
     positions = fallacies.map(({ levels }, at) => (crossed.includes(at) ? levels.length - 1 : 0));
+    for (const [at, position] of earlyPositions.entries()) if (position > 0) move(at, position);
   });
 
   function move(at: number, position: number): void {
@@ -28,7 +31,7 @@
 
 <main>
   <h1>The eight fallacies of distributed computing</h1>
-  <p class="lead">Each program below works, as long as one belief holds. Make it false, then fix one line.</p>
+  <p class="lead">Each program below relies on a false belief. Break the program, then fix one line.</p>
   <ol>
     {#each fallacies as fallacy, at (fallacy.id)}
       <li id={fallacy.id}>

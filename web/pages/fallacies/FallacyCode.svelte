@@ -14,7 +14,7 @@
   const { fallacy, fix, isBlamed }: Props = $props();
   const { code, fixes, cure } = $derived(fallacy);
   const change = $derived(fixes.find(({ id }) => id === fix));
-  const guiltyLine = $derived(isBlamed ? fixes.find(({ id }) => id === cure)!.line : undefined);
+  const blame = $derived(fallacy.blame ?? { lines: [fixes.find(({ id }) => id === cure)!.line], label: 'at fault' });
 </script>
 
 <div class="listing" role="group" aria-label="Code" style:--lines={code.length + 1}>
@@ -22,8 +22,8 @@
     {#if at === change?.line}
       <del><code>{text}</code></del>
       <ins><code>{change.text}</code></ins>
-    {:else if at === guiltyLine && !change}
-      <div class="guilty"><code>{text}</code><b>at fault</b></div>
+    {:else if isBlamed && !change && blame.lines.includes(at)}
+      <div class="guilty"><code>{text}</code><b>{blame.label}</b></div>
     {:else}
       <div><code>{text}</code></div>
     {/if}

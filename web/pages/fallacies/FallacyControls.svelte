@@ -35,15 +35,17 @@
       />
     </div>
   {:else}
-    <button
-      type="button"
-      class="row"
-      role="switch"
-      aria-checked={position > 0}
-      onclick={() => onmove(1 - position, 'switch')}
-    >
+    <label class="row switch">
+      <input
+        id="{id}-level"
+        type="checkbox"
+        role="switch"
+        autocomplete="off"
+        checked={position > 0}
+        onchange={({ currentTarget }) => onmove(Number(currentTarget.checked), 'switch')}
+      />
       {fault}
-    </button>
+    </label>
   {/if}
 </div>
 <div class="step" class:next={offersFixes}>
@@ -83,28 +85,35 @@
   .next .name {
     color: var(--calls-ink);
   }
-  button {
+  .switch {
     gap: 10px;
-    min-height: 44px;
-    border: 0;
-    padding: 0;
-    background: none;
-    color: inherit;
-    font: inherit;
+    width: fit-content;
+    margin-left: -6px;
+    padding-inline: 6px;
     font-weight: 600;
-    text-align: left;
     cursor: pointer;
   }
-  button::before {
-    content: '';
+  /* The border is transparent, and makes the target taller than the track. */
+  .switch input {
     flex: none;
+    box-sizing: border-box;
     width: 42px;
-    height: 24px;
-    border-radius: 12px;
-    background: radial-gradient(circle, var(--ground) 8px, transparent 9px) left / 24px no-repeat var(--soft);
+    height: 44px;
+    margin: 0;
+    border-block: 10px solid transparent;
+    border-radius: 12px / 22px;
+    outline: 0;
+    appearance: none;
+    background: radial-gradient(circle, var(--ground) 8px, transparent 9px) left / 24px no-repeat padding-box
+      var(--soft);
+    cursor: pointer;
     forced-color-adjust: none;
   }
-  [aria-checked='true']::before {
+  .switch:has(:focus-visible) {
+    border-radius: 9px;
+    outline: 2px solid var(--calls);
+  }
+  .switch :checked {
     background-color: var(--calls);
     background-position: right;
   }
@@ -161,16 +170,19 @@
     }
     /* Side by side, so that the code, the figure and the fixes fit on one screen. */
     .step:has(.fixes) .name {
-      grid-column: span 2;
-      line-height: 26px;
+      display: none;
+    }
+    .slider {
+      padding-top: 2px;
     }
     .fixes {
       grid-column: span 2;
       grid-template-columns: auto 1fr 1fr;
-      min-height: 52px;
+      min-height: 44px;
     }
     .later {
-      display: block;
+      display: flex;
+      align-items: center;
       padding-top: 0;
     }
     .fixes label {

@@ -18,9 +18,10 @@
     plays: boolean;
     /** Gets the verdict at the end of the run, and undefined before it. */
     onverdict: (verdict: FallacyVerdict | undefined) => void;
+    /** Gets the words for the latest step while the run is paused, and otherwise undefined. */
+    onstep: (text: string | undefined) => void;
   }
-  const { id, legend, level, fix, plays, onverdict }: Props = $props();
-  const steps = 16;
+  const { id, legend, level, fix, plays, onverdict, onstep }: Props = $props();
   const sliderSteps = 256;
   const paint = createPainter();
   const clip = $derived(fallacyClip(id, { level, fix }));
@@ -33,7 +34,6 @@
   /** On a narrower phone, the picture is scaled down. */
   const width = $derived(Math.max(roomWidth, figureSizes.small.width));
   const lengthMs = $derived(clip.endMs - clip.startMs);
-  const stepMs = $derived(Math.ceil(lengthMs / steps));
   const hasEnded = $derived(atMs >= clip.endMs);
   const isPlaying = $derived(!hasEnded && pausedClip !== clip);
   const verdict = $derived(hasEnded ? clip.verdict : undefined);
@@ -42,6 +42,8 @@
     const shown = verdict;
     untrack(() => onverdict(shown));
   });
+
+  $effect(() => onstep(isPlaying || hasEnded ? undefined : clip.steps.findLast((step) => step.atMs <= atMs)?.text));
 
   function seek(toMs: number): void {
     atMs = Math.max(clip.startMs, Math.min(toMs, clip.endMs));
@@ -55,6 +57,14 @@
   function pauseAt(toMs: number): void {
     pausedClip = clip;
     seek(toMs);
+  }
+
+  function stepBack(): void {
+    pauseAt(clip.steps.findLast((step) => step.atMs < atMs)?.atMs ?? clip.startMs);
+  }
+
+  function stepForward(): void {
+    pauseAt(clip.steps.find((step) => step.atMs > atMs)?.atMs ?? clip.endMs);
   }
 
   function clock(figure: Element): (() => void) | undefined {
@@ -78,8 +88,8 @@
     label={isPlaying ? 'Pause' : hasEnded ? 'Replay' : 'Play'}
     onclick={toggle}
   />
-  <TransportButton icon="back" label="Step back" onclick={() => pauseAt(atMs - stepMs)} />
-  <TransportButton icon="step" label="Step" onclick={() => pauseAt(atMs + stepMs)} />
+  <TransportButton icon="back" label="Step back" onclick={stepBack} />
+  <TransportButton icon="step" label="Step" onclick={stepForward} />
   <input
     type="range"
     aria-label="Time"

@@ -1,6 +1,5 @@
 <!-- What a fallacy teaches. It would give the cure away, so it stays closed until the reader finds that or opens it. -->
 <script lang="ts">
-  import { withUnbrokenTimes } from '../../../core/text/count.ts';
   import type { Fallacy } from '../../../lessons/extras/fallacies.ts';
   import { glossary } from '../../../lessons/kit/story/glossary.ts';
 
@@ -19,16 +18,18 @@
     <div>
       <p class="rule">{rule}</p>
       <p class="wrap muted">
-        {#if lesson}<a class="row lesson" href="./{lesson}.html">Lesson: {lessonTitles[lesson]}</a>
-        {:else}<span class="row">No lesson here teaches this fix.</span>{/if}
+        {#if lesson}<a class="row lesson" href="./{lesson}.html">Lesson: {lessonTitles[lesson]}</a>{/if}
+        {#if terms.length > 0}<span class="row">Glossary:</span>{/if}
         {#each terms as id (id)}<a class="row" href="./explore.html#/glossary/{id}">{glossary[id].term}</a>{/each}
       </p>
     </div>
     <div class="notes">
       <p><b>Limits.</b> {limits}</p>
-      {#if source}<p><b>Where the source is wrong.</b> {withUnbrokenTimes(source)}</p>{/if}
-      {#if sourceLesson}
-        <a class="row lesson" href="./{sourceLesson}.html">The lesson that repairs it: {lessonTitles[sourceLesson]}</a>
+      {#if source}
+        <p class="source">
+          {source}
+          {#if sourceLesson}<a href="./{sourceLesson}.html">{lessonTitles[sourceLesson]}</a> repairs it.{/if}
+        </p>
       {/if}
     </div>
   </div>
@@ -56,6 +57,10 @@
     align-content: start;
     gap: 8px;
     font: 16px/1.4 var(--sans);
+  }
+  .source {
+    color: var(--soft);
+    font-size: 14px;
   }
   .wrap {
     column-gap: 18px;

@@ -17,8 +17,8 @@
     onmove: (position: number) => void;
   }
   const { fallacy, number, still, lessonTitles, position, onmove }: Props = $props();
-  const { id, believed, setting, legend, levels, fixes, cure } = $derived(fallacy);
-  let figure = $state<HTMLElement>();
+  const { id, believed, truth, setting, legend, fault, levels, fixes, cure } = $derived(fallacy);
+  let run = $state<HTMLElement>();
   let fix = $state<string>();
   /** The simulator loads when the first figure comes into view, or a control is used. */
   let isWanted = $state(false);
@@ -26,6 +26,8 @@
   let lastPress = $state<'switch' | 'slider' | 'fix'>();
   /** Undefined until the run has played to its end. */
   let verdict = $state.raw<FallacyVerdict>();
+  /** What has just happened, while the run is paused. */
+  let narration = $state<string>();
   /** Whether each run that the reader has seen was good, by position and fix. */
   const results = $state<Record<string, boolean>>({});
   let isCured = $state(false);
@@ -38,7 +40,7 @@
     if (isCured)
       return fixes.every((own) => resultOf(own.id) !== undefined) || fix !== cure ? '' : 'What would the other fix do?';
     if (!verdict.isGood) return fix ? 'Try the other fix.' : 'Now choose a fix.';
-    if (position === 0) return 'Now make it false.';
+    if (position === 0) return `Now ${fault[0]!.toLowerCase()}${fault.slice(1)}.`;
     return position < levels.length - 1 ? 'Drag further.' : '';
   });
 
@@ -65,7 +67,7 @@
     lastPress = control;
     isWanted = true;
     // On a phone, the figure may have scrolled away. A slider must stay under the finger.
-    if (control !== 'slider') figure?.scrollIntoView({ block: 'nearest' });
+    if (control !== 'slider') run?.scrollIntoView({ block: 'nearest' });
   }
 </script>
 
@@ -77,16 +79,28 @@
 <div class="fallacy">
   <div class="head">
     <h2 data-number={number}><span class:crossed={position > 0}>{believed}</span></h2>
+    <p class="truth">{truth}</p>
     <p>{withUnbrokenTimes(setting)}</p>
   </div>
   <div class="code"><FallacyCode {fallacy} {fix} isBlamed={resultOf(undefined) === false} /></div>
-  <div class="run">
-    <div class="figure" bind:this={figure} {@attach notice}>
+  <div class="controls no-print">
+    <FallacyControls
+      {fallacy}
+      {position}
+      {fix}
+      offersFixes={hasBroken}
+      {resultOf}
+      onmove={(next, control) => (press(control), onmove(next))}
+      onfix={(next) => (press('fix'), (fix = next))}
+    />
+  </div>
+  <div class="run" bind:this={run}>
+    <div class="figure" {@attach notice}>
       {#if isWanted}
         {#await import('./FallacyFigure.svelte')}
           {@render standIn()}
         {:then { default: FallacyFigure }}
-          <FallacyFigure {id} {legend} {level} {fix} {plays} onverdict={show} />
+          <FallacyFigure {id} {legend} {level} {fix} {plays} onverdict={show} onstep={(text) => (narration = text)} />
         {:catch}
           The figure didn’t load. Check your connection, and reload the page.
         {/await}
@@ -100,21 +114,12 @@
           <b>{verdict.isGood ? '✓' : '✗'} {withUnbrokenTimes(verdict.heading)}</b>
           {withUnbrokenTimes(verdict.why)}
           <em>{hint}</em>
+        {:else if narration}
+          {withUnbrokenTimes(narration)}
         {/if}
       </p>
-      {#if !verdict}<p class="legend">{legend}</p>{/if}
+      {#if !verdict && !narration}<p class="legend">{legend}</p>{/if}
     </div>
-  </div>
-  <div class="controls no-print">
-    <FallacyControls
-      {fallacy}
-      {position}
-      {fix}
-      offersFixes={hasBroken}
-      {resultOf}
-      onmove={(next, control) => (press(control), onmove(next))}
-      onfix={(next) => (press('fix'), (fix = next))}
-    />
   </div>
   <div class="rule"><FallacyRule {fallacy} {lessonTitles} isOpen={isCured} /></div>
 </div>
@@ -134,7 +139,6 @@
     grid-area: head;
   }
   h2 {
-    padding-bottom: 6px;
     font-size: 26px;
   }
   h2::before {
@@ -142,6 +146,11 @@
     padding-right: 10px;
     color: var(--soft);
     font-weight: 400;
+  }
+  .truth {
+    padding-block: 2px 6px;
+    font-family: var(--sans);
+    font-weight: 600;
   }
   .crossed {
     text-decoration: line-through 2px var(--violated);
@@ -179,10 +188,10 @@
     font-size: 1.12em;
   }
   em {
+    display: inline-block;
     color: var(--calls-ink);
     font-style: normal;
     font-weight: 600;
-    white-space: nowrap;
   }
   .legend {
     color: var(--soft);
@@ -190,18 +199,29 @@
   @media (width <= 900px) {
     .fallacy {
       --figure-height: 270px;
-      grid-template: 'head' 'code' 'run' 'controls' 'rule' / 100%;
-      gap: 8px;
-      padding-block: 18px 28px;
+      grid-template: 'head' 'code' 'controls' 'run' 'rule' / 100%;
+      gap: 6px;
+      padding-block: 12px 8px;
       font-size: 16px;
     }
     h2 {
-      font-size: 21px;
+      font-size: 20px;
+    }
+    .head p {
+      font-size: 15px;
+      line-height: 1.35;
+    }
+    .truth {
+      padding-block: 0 3px;
+    }
+    .run {
+      padding-top: 4px;
     }
     .verdict {
-      min-height: 100px;
+      min-height: 94px;
       margin-top: 0;
-      font-size: 15px;
+      font-size: 14px;
+      line-height: 1.3;
     }
   }
 </style>
