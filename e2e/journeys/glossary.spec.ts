@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { expect, test } from 'playwright/test';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { fallacyClip } from '../../lessons/extras/fallacies/clip.ts';
@@ -77,16 +78,17 @@ for (const { id, believed, fault, levels, fixes, cure, blame, rule } of fallacie
   });
 
 test('on a phone, controls that are used before the script has loaded take effect', async ({ page }) => {
-  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  const gate = new EventEmitter();
+  const opened = once(gate, 'open');
   await page.setViewportSize({ width: 360, height: 740 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.route('**/*.{js,ts}', (route) => released.then(() => route.continue()));
+  await page.route('**/*.{js,ts}', (route) => opened.then(() => route.continue()));
   await page.goto('fallacies.html', { waitUntil: 'commit' });
   const first = page.getByRole('switch', { name: 'Lose two messages' });
   await expect(first).toBeInViewport({ ratio: 1 });
   await first.press('Space');
   await page.getByRole('slider', { name: 'Move Redis away' }).press('End');
-  release();
+  gate.emit('open');
   for (const [id, harm] of Object.entries({ reliable: 'Bo never paid', latency: 'waited 640' })) {
     await page.locator(`#${id} .figure`).scrollIntoViewIfNeeded();
     await expect(page.locator(`#${id}`).getByRole('status')).toContainText(harm);

@@ -31,7 +31,7 @@
 
 <main>
   <h1>The eight fallacies of distributed computing</h1>
-  <p class="lead">Each program below relies on a false belief. Break the program, then fix one line.</p>
+  <p class="lead">Each program relies on a false belief. Break it, then fix one line.</p>
   <ol>
     {#each fallacies as fallacy, at (fallacy.id)}
       <li id={fallacy.id}>
