@@ -385,22 +385,25 @@ export function electionCode(program: Program): Lines {
   const quits = hasTimer || term ? 'time_is_up' : 'refused';
   const lock = lockOf(program, 'election');
   // kazoo's lock never reports that it is lost.
-  const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'told_to_stop';
+  const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'session_lost';
   const warning = whenInDoubt === 'goesOn' ? loss : 'in_doubt';
   // Without a token nothing is refused, so only a warning or a timer can end the loop.
   const canQuit = token !== '' || quits !== 'refused' || Number.isFinite(orders.orders);
   const reasons = canQuit && warning ? `(${quits} or ${warning})` : canQuit ? quits : warning;
+  const flaw = () => unfencedWrite(program, orders.to, flawNotes.unfencedLeader);
   return [
     { text: `def on_lead(${token}):`, at: standing, ...(token && { values: tokens(program, lock) }) },
     orders.announces && { text: `  tell_everyone(${token})`, at: ['orders:announcing'] },
     {
       text: reasons ? `  while not ${reasons}:` : '  while True:',
       at: states('election', 'leading doubtful'),
+      ...(!reasons && { flaw }),
     },
     {
       text: `    send_update(${token}); sleep(${seconds(orders.everyMs)})`,
       at: ['orders:ordering'],
-      flaw: () => unfencedWrite(program, orders.to, flawNotes.unfencedLeader),
+      // If the loop does check, its answer can be out of date by the time of the send.
+      ...(reasons && { flaw }),
     },
     canQuit && { ...resign, text: `  ${warning && whenInDoubt !== 'resigns' ? `if ${quits}: ` : ''}${resign.text}` },
   ];
