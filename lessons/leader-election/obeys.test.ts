@@ -12,10 +12,12 @@ const drawn = (variant: string) => draw(lesson, simulate(variant));
 test('to go back to the old leader is harm, and every order is drawn', () => {
   const { lanes, arrows } = drawn('as-written');
   const website = lanes.find(({ id }) => id === 'website')!;
-  expect(website.spans.slice(0, 4).map(({ tone, label }) => `${tone} ${label}`)).toEqual([
+  expect(website.spans.slice(0, 6).map(({ tone, label }) => `${tone} ${label}`)).toEqual([
     'done Ana’s $10',
+    'done Ana’s $9',
+    'done Ana’s $8',
     'done Bo’s $12',
-    'harm Ana’s $10',
+    'harm Ana’s $7',
     'done Bo’s $12',
   ]);
   const anas = arrows.filter(({ from }) => from === 'ana').map(({ sentMs }) => Math.round(sentMs / 100) / 10);
@@ -32,7 +34,7 @@ test('to obey the old leader is harm, too, for one who has not heard of the new 
   const shop = drawn('unheard').lanes.find(({ id }) => id === 'shop')!;
   expect(shop.spans.map(({ tone, label }) => `${tone} ${label}`)).toEqual([
     'done Ana’s $10',
-    'harm Ana’s $10',
+    'harm Ana’s $9',
     'done Bo’s $12',
   ]);
 });

@@ -2,6 +2,7 @@ import { termsIn } from '../../analysis/facts/holdings.ts';
 import { sentMs } from '../../analysis/facts/steps.ts';
 import { isLate, writesOf, type ResourceWrite, checksTokens } from '../../analysis/facts/writes.ts';
 import { fencingNumbersOf } from '../../analysis/facts/fencing-numbers.ts';
+import { textOf } from '../../trace/fields.ts';
 import type { Arrow, Span } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
@@ -71,7 +72,7 @@ function writeArrow(run: RunView, to: string, write: ResourceWrite, number: numb
  * replaced is harm.
  *
  * @param id the address of a resource: `shop`.
- * @param what the leader decides, `prices`, or each leader's own value: `{ ana: '$10' }`.
+ * @param what the leader decides, `prices`, or each order's value, by its id or sender: `{ 'ana#1': '$10', bo: '$12' }`.
  * @param repeatsAfterMs an order that changes nothing is drawn too, if it comes this long after the last one drawn.
  */
 export function obeys(
@@ -94,7 +95,10 @@ export function obeys(
       latest = Math.max(latest, number ?? 0);
       // The first leader's announcement isn't drawn: it replaces no other leader.
       if (isAnnouncement && number === 1) continue;
-      const isRepeat = isAccepted && who === obeyed && followed.at(-1)?.tone === tone;
+      const whose = `${run.nameOf(who)}’s`;
+      const value = typeof what === 'string' ? what : (what[textOf(write.step.event, 'write') ?? who] ?? what[who]);
+      const label = `${whose} ${value}`;
+      const isRepeat = isAccepted && label === obeyed && followed.at(-1)?.tone === tone;
       if (isRepeat && atMs - arrows.at(-1)!.sentMs < repeatsAfterMs) continue;
       const arrow = writeArrow(run, id, write, number, latest);
       // Until there is a second leader, there is nothing to compare a number with.
@@ -103,13 +107,11 @@ export function obeys(
       if (isAccepted && isAnnouncement) arrow.label = `tells ${name[0]!.toLowerCase()}${name.slice(1)}`;
       arrows.push(arrow);
       if (!isAccepted || isAnnouncement || isRepeat) continue;
-      obeyed = who;
-      const whose = `${run.nameOf(who)}’s`;
-      const [value, short] = typeof what === 'string' ? [what, whose] : [what[who], what[who]];
+      obeyed = label;
       const byOldLeader = isLate(write) ? `overwritten by ${run.nameOf(who)}` : 'written by the old leader';
       followed.push({
         atMs,
-        ...ground(tone, `${whose} ${value}`, short),
+        ...ground(tone, label, typeof what === 'string' ? whose : value),
         means: tone === 'harm' ? byOldLeader : 'written by the real leader',
       });
     }
