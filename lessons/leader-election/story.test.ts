@@ -33,3 +33,10 @@ test('the picture counts the time without a price while Bo waits for Ana’s ses
   const texts = storyTexts(storyStage(lesson, trace, { speed: 3 }), 10_800);
   expect(texts).toEqual(expect.arrayContaining(['frozen', 'no new price for 8 s']));
 });
+
+test('once Ana is refused, the picture says why she quit, and drops the arrow of her last price', () => {
+  const trace = runOf(lesson, 'announced', lesson.seed, { trouble: 3, silentFromMs: 3000 });
+  const texts = storyTexts(storyStage(lesson, trace, { speed: 3 }), momentOf('update-refused', lesson, trace) + 9000);
+  expect(texts).toEqual(expect.arrayContaining(['refused, so quit', '$7, token 1', 'no new price for 12 s']));
+  expect(texts).not.toContain('$8, token 1');
+});

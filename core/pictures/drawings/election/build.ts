@@ -64,7 +64,7 @@ function lineOf(trace: Trace, sessions: readonly StageSession[], server?: string
     const fromMs = server ? timeOf('created') : createdMs;
     const toMs = server ? timeOf('deleted') : deletedMs;
     const session = sessions.findLast(({ owner, from }) => owner === participant && from.atMs <= createdMs);
-    return { owner: participant, number: sequence, fromMs, toMs, session };
+    return { owner: participant, number: sequence + 1, fromMs, toMs, session };
   });
 }
 
@@ -85,7 +85,12 @@ function watchesOf(trace: Trace): PlaceWatch[] {
   return watches.flatMap(({ participant, path, setMs, firedMs }) => {
     const watched = contenders.find((contender) => contender.path === path);
     if (!watched || watched.participant === participant) return [];
-    return { owner: participant, number: watched.sequence, fromMs: setMs, toMs: Math.min(firedMs, watched.deletedMs) };
+    return {
+      owner: participant,
+      number: watched.sequence + 1,
+      fromMs: setMs,
+      toMs: Math.min(firedMs, watched.deletedMs),
+    };
   });
 }
 
@@ -130,6 +135,7 @@ function activityOf({ trace, actors }: Run, who: string): Track<boolean> {
 const working: Status = { text: 'sets prices', tone: 'calls' };
 const idle: Status = { text: 'idle', tone: 'done' };
 const resigned: Status = { text: 'has resigned', short: 'resigned', tone: 'done' };
+const refused: Status = { text: 'refused, so quit', short: 'refused', tone: 'done' };
 const unanswered: Status = { text: 'waits for an answer', short: 'waits', tone: 'waits' };
 
 /** A card's status is its election's, which knows nothing of its orders, or of the time before and after it is a candidate. */
@@ -139,13 +145,15 @@ function withOwnWords(box: StageBox, run: Run): StageBox {
   const steps = stepsOf(trace, `${box.id}/election`);
   const standsSeq = steps.find(({ to }) => to === 'standing')?.seq ?? 0;
   const resignsSeq = steps.find(({ to }) => to === 'leaving')?.seq ?? Infinity;
+  const orders = stepsOf(trace, `${box.id}/orders`);
+  const gone = orders.some(({ event, seq }) => event.type === 'refused' && seq < resignsSeq) ? refused : resigned;
   const before = activityOf(run, box.id)
     .filter(([, seq]) => seq < standsSeq)
     .map(([atMs, seq, isActive]): Track<Status>[number] => [atMs, seq, isActive ? working : idle]);
   const since = box.status
     .filter(([, seq]) => seq >= standsSeq)
-    .map(([atMs, seq, status]): Track<Status>[number] => [atMs, seq, seq >= resignsSeq ? resigned : status]);
-  const last = stepsOf(trace, `${box.id}/orders`).findLast(({ from, to }) => from !== to);
+    .map(([atMs, seq, status]): Track<Status>[number] => [atMs, seq, seq >= resignsSeq ? gone : status]);
+  const last = orders.findLast(({ from, to }) => from !== to);
   if (last?.to !== 'announcing') return { ...box, status: [...before, ...since] };
   const untilStuck = since.filter(([, seq]) => seq < last.seq);
   return { ...box, status: [...before, ...untilStuck, [last.atMs, last.seq, unanswered]] };

@@ -1,9 +1,9 @@
 /**
  * A line of znodes, the candidates who own them, and the receivers that take the leader's prices.
  *
- *   znode 0 ── Ana ──$8──▶ website
+ *   znode 1 ── Ana ──$8──▶ website
  *      ▲ watches     ╲╱
- *   znode 1 ── Bo ───╱╲──▶ shop
+ *   znode 2 ── Bo ───╱╲──▶ shop
  */
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import type { StageSession } from '../../frame/stage/stage.ts';
@@ -31,7 +31,7 @@ export interface ElectionBoard {
 /** A candidate's znode, from its creation to its deletion. */
 export interface Place extends Interval {
   owner: string;
-  /** The sequence number that ZooKeeper appended to its name. */
+  /** In order of creation. It counts from 1, as the tokens on screen do, where ZooKeeper's suffix counts from 0. */
   number: number;
   /** The one that owns it, if the stage follows it. */
   session: StageSession | undefined;

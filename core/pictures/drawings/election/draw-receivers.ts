@@ -26,7 +26,9 @@ export function drawReceiver(scene: Scene, election: ElectionBoard, { id, name }
   const chart = inset({ ...paper, y: paper.y + priceHeight, height: paper.height - priceHeight }, 8, 4);
   const hasChart = chart.height >= lowestChart;
   drawPrice(scene, prices.at(-1), hasChart ? { ...paper, height: priceHeight } : paper);
-  if (hasChart) drawChart(scene, election, prices, { ...chart, height: chart.height - 2 });
+  // Until the price has changed, its chart would be only a speck.
+  const hasChanged = prices.some(({ price }) => price !== prices[0]!.price);
+  if (hasChart && hasChanged) drawChart(scene, election, prices, { ...chart, height: chart.height - 2 });
   drawToken(scene, given, id, { ...frame, y: paper.y + paper.height, height: foot });
 }
 

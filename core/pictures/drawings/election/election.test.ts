@@ -18,7 +18,7 @@ function stageOf(variant: string, knobs: Knobs = {}): Stage {
 test('each candidate watches the znode ahead, so a resignation wakes only the next in line', () => {
   const { candidates, watches, wakeUps } = dataOf('election', stageOf('hand-over'));
   expect(candidates).toEqual(['cleo', 'ana', 'bo']);
-  expect(watches.map(({ owner, number }) => `${owner} ${number}`)).toEqual(['ana 0', 'bo 1']);
+  expect(watches.map(({ owner, number }) => `${owner} ${number}`)).toEqual(['ana 1', 'bo 2']);
   expect(wakeUps.map(({ who }) => who)).toEqual(['ana']);
 });
 
@@ -43,7 +43,7 @@ test('a server that is cut off has a line of its own', () => {
 test('a screen reader hears who is first in line, and whom each receiver obeys', () => {
   const stage = stageOf('numbered', { silentFromMs: 3000 });
   const sentences = describeStage(stage, instantAt(13_000), painterOf(stage)).join('\n');
-  expect(sentences).toContain('ZooKeeper: Ana’s znode 0 is gone; Bo’s znode 1 is first in line.');
+  expect(sentences).toContain('ZooKeeper: Ana’s znode 1 is gone; Bo’s znode 2 is first in line.');
   expect(sentences).toContain('shows $8 from Ana, the old leader; has seen token 1.');
 });
 
