@@ -17,8 +17,7 @@
  *     choose: workers 5, 20, 60          a button for each of these values of a knob
  *     fault: freeze at 2 s for 20 s      one of the lesson's `timedFaults`; with a press or a switch, it waits for that
  *     switch ana: Freeze Ana, Wake her   starts that fault at the cursor; with a second label, also ends it
- *     wait: MOMENT                       where the clock waits for the switch, so that the reader can't miss it; with presses,
- *                                        how far the beat's own run plays before the first
+ *     wait: MOMENT                       where the clock waits for the switch, so that the reader can't miss it
  *     drag: length 0 s to 22 s by 0.5 s  a handle on the timeline, for the fault's `length` or `start`, or for a knob
  *     drag: moment readsAtMs 0 s to …    the knob is a time of the run, so its handle stands on the time axis
  *     drag bo: …                         that box on the stage can be dragged too

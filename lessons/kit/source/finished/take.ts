@@ -77,8 +77,8 @@ export function takeWords(
   const value = draggedValue(script, pick) ?? trace.header.knobs[(script.values ?? script.drag)?.knob ?? ''];
   const base = { ...run, from, value, stops: [], captions: [] };
   if (isWaiting(script, pick)) {
+    if (!script.switch) return { ...base, until: from };
     const wait = firstOf(script.wait);
-    if (!script.switch) return { ...base, until: wait ?? from };
     // It stops halfway, so that even the latest fault has time to take effect.
     return { ...base, wait, until: { atMs: Math.round(((wait ?? from).atMs + find('the end').atMs) / 2) } };
   }
