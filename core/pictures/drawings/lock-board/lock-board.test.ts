@@ -27,7 +27,7 @@ test.each([
     'as-written',
     ['grant takes 2 s', 'renewal lost', '10 s from the answer', 'stops 2 s late', 'erased', 'left for Ana'],
   ],
-  ['corrected', ['grant takes 2 s', 'spent', '9.8 s from asking', 'stops 0.2 s early']],
+  ['corrected', ['grant takes 2 s', 'spent', 'from asking: 10 s − 0.2 s margin', 'stops 0.2 s early']],
 ])('%s: the story’s picture keeps the delay, and what it does to Ana’s count', (id, labels) => {
   const stage = storyStage(lease, runOf(lease, id), { speed: 2 });
   expect(storyTexts(stage, 12_000)).toEqual(expect.arrayContaining(labels));
