@@ -15,7 +15,18 @@ import { luck } from '../kit/outcome/work.ts';
 import { careful, naive, replicated, workers } from './cast.ts';
 import { everyHolderWrites, whyLucky } from './checks.ts';
 import { rounds } from './lanes.ts';
-import { decisionsOf, handedOver, idleMs, overstayMs, usableMs, waitedMs, writeWithoutLease } from './readings.ts';
+import {
+  boWaitMs,
+  decisionsOf,
+  handedOver,
+  idleMs,
+  overstayMs,
+  saveInTime,
+  usableMs,
+  waitedMs,
+  wakesAtZero,
+  writeWithoutLease,
+} from './readings.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),
@@ -33,7 +44,7 @@ export default lesson({
   title: 'Lease',
   topic: 'Leases',
   question: 'Her clock says the lease has one second left. May she write?',
-  minutes: 5,
+  minutes: 6,
   path: 'Agreement and time',
   vantage: 'omniscient',
   names: { grantor: 'the server', node: 'the cluster' },
@@ -73,12 +84,12 @@ export default lesson({
     'last-write': last(hears('resource', 'write')),
     'ana-stops': emits('ana/lock', 'lost'),
     'handed-over': { find: handedOver },
+    'saves-in-time': { find: saveInTime },
     'write-without-lease': { find: writeWithoutLease },
     'write-refused': { find: (trace) => writesOf(trace).find(({ isAccepted }) => !isAccepted)?.step },
-    'round-ends': { find: (trace) => decisionsOf(trace)[0] },
   },
   timedFaults: {
-    delay: { label: 'The grant is on its way', apply: ({ forMs }) => ({ knobs: { lateMs: forMs } }) },
+    delay: { label: 'The grant takes', apply: ({ forMs }) => ({ knobs: { lateMs: forMs } }) },
     freeze: {
       label: 'Ana is frozen',
       apply: ({ fromMs, forMs }) => ({ decisions: freeze(fromMs, forMs).map((fault) => ({ type: 'fault', fault })) }),
@@ -87,10 +98,12 @@ export default lesson({
   conditions: {
     overstays: (trace) => overstayMs(trace) > 0,
     'few-rounds': (trace) => decisionsOf(trace).length <= 3,
-    'long-idle': (trace) => idleMs(trace) > 1000,
+    'long-delay': (trace) => trace.header.knobs['lateMs']! >= 3500,
+    'long-wait': (trace) => boWaitMs(trace) >= 4000,
+    'wakes-at-zero': wakesAtZero,
     'work-done': (trace) => everyHolderWrites(trace).verdict === 'holds',
   },
-  numbers: { idleMs, overstayMs, usableMs, waitedMs, rounds: (trace) => decisionsOf(trace).length },
+  numbers: { boWaitMs, idleMs, overstayMs, usableMs, waitedMs, rounds: (trace) => decisionsOf(trace).length },
   axisMs: 14_000,
   lanes: [
     lease('grantor', 'The lease'),
@@ -117,14 +130,14 @@ export default lesson({
       summary: 'More than twice as many renewals.',
       cast: workers({ ...naive, renewMs: 3000 }),
     },
-  },
-  variants: {
     frozen: {
       title: 'Frozen',
       summary: 'Ana counts from when she asks, and freezes before a write.',
       knobs: { frozenMs: 6000 },
       cast: workers(careful, { hasDisk: true }),
     },
+  },
+  variants: {
     fenced: {
       title: 'Frozen, with a fencing token',
       summary: 'The report must check tokens, and the server must keep its count on disk.',
@@ -169,6 +182,11 @@ export default lesson({
       summary: 'Ana renews at 70% of any term, and the report refuses older tokens.',
       cast: (values) => workers({ ...careful, renewMs: 0.7 * values.termMs }, { checks: true, hasDisk: true })(values),
     },
+    'token-only': {
+      title: 'Count from the answer, and send a token',
+      summary: 'Ana still overstays, and the report takes her writes until it has seen Bo’s token.',
+      cast: workers(naive, { checks: true, hasDisk: true }),
+    },
   },
   danger: { lateMs: [0, 4000], lost: [0, 4], workMs: [1000, 4000] },
   calm: { lateMs: 0, lost: 0, frozenMs: 0 },
@@ -180,7 +198,7 @@ export default lesson({
     'two-believe': {
       statement: 'Both believe at the same time that they hold the lease.',
       check: reached(beliefsApart('lock')),
-      of: ['as-written', 'margin', 'frozen', 'fenced', 'frozen-margin', 'frozen-check'],
+      of: ['as-written', 'margin', 'frozen', 'fenced', 'frozen-margin', 'frozen-check', 'token-only'],
     },
     'late-write-taken': {
       statement: 'The report takes a write from the earlier holder after one from the later.',
@@ -195,7 +213,17 @@ export default lesson({
     'no-late-write': {
       statement: 'The report takes no write from an earlier holder after one from a later.',
       check: writesInOrder,
-      of: ['margin', 'often', 'corrected', 'fenced', 'every-write', 'replicated', 'plain-lease', 'complete'],
+      of: [
+        'margin',
+        'often',
+        'corrected',
+        'fenced',
+        'every-write',
+        'replicated',
+        'plain-lease',
+        'complete',
+        'token-only',
+      ],
     },
   },
   sources: [
