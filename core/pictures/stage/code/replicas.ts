@@ -13,17 +13,27 @@ const isSave = ({ event }: Step): boolean => event.type === 'save';
 export function stampedReplicaCode(program: Program): Lines {
   const { clock } = inputOf(program.own, 'stamped-replica') as StampedReplicaInput;
   const at = ['stamped-replica:open'];
-  const stamp = { wall: `now()${accuracyComment(program)}`, hybrid: 'hybrid.now()', vector: 'vector.next()' }[clock];
+  const stamps = { wall: `now()${accuracyComment(program)}`, hybrid: 'max(now(), seen + 1)', vector: 'vector.next()' };
   const note = clock === 'hybrid' ? 'hasn’t seen her write' : 'assumes clocks agree';
   return [
     { text: 'def save(value):' },
-    { text: `  stamp = ${stamp}`, flaw: () => lostCorrection(program, note) },
+    { text: `  stamp = ${stamps[clock]}`, flaw: () => lostCorrection(program, note) },
     { text: '  send_to_both(value, stamp)', at, when: isSave },
     { text: 'def on_write(value, stamp):' },
-    clock !== 'wall' && { text: `  ${clock}.update(stamp)` },
+    clock === 'hybrid' && { text: '  seen.update(stamp)' },
+    clock === 'vector' && { text: '  vector.update(stamp)' },
     { text: '  if stamp > row.stamp: store()', at, when: ({ event }) => event.type === 'copy' },
     clock === 'vector' && { text: '  elif concurrent: keep_both()' },
+    hasTie(program) && { text: '  elif tie: keep_higher_name()' },
   ];
+}
+
+/** Whether two writes get the same time, so that the replicas' names decide. */
+function hasTie({ trace }: Program): boolean {
+  const times = replicatedWritesOf(trace).decisions.flatMap(({ step, stamp }) =>
+    isSave(step) && stamp && 'time' in stamp ? [`${stamp.time.l} ${stamp.time.c}`] : [],
+  );
+  return new Set(times).size < times.length;
 }
 
 /** @returns a comment with how far apart the clocks are, if somebody keeps them close. */
@@ -59,7 +69,8 @@ export function versionedReplicaCode({ actors, nounOf }: Program): Lines {
   return [
     { text: 'def save(value):' },
     { text: `  send_to_${primary}(value, version_read)`, at, when: isSave },
-    { text: `def on_write(value, version):  # ${nameOf(primary)}` },
+    { text: '  if refused: reread_and_retry()', at, when: (step) => emits(step, 'conflict') },
+    { text: ['runs at ', ''].map((words) => `def on_write(value, version):  # ${words}${nameOf(primary)}`) },
     {
       text: '  if version == row.version: store()',
       at,
