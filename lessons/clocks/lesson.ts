@@ -93,7 +93,7 @@ const onReplicas = {
   script: replicaEdits,
   knobs: { shipsAfterMs: 3500 },
   titleKnobs: [],
-  axisMs: 12_000,
+  axisMs: [4000, 12_000] as const,
 };
 
 /** The story runs on two replicas, and the other variants on one database. */
@@ -114,7 +114,7 @@ const today = lesson({
   question: 'Bo corrects the address. Where does the parcel go?',
   path: 'Agreement and time',
   knobs: {
-    stampedMs: ms('Bo’s clock as he saves', 3000, { min: 0, max: 12_000, step: 100 }),
+    stampedMs: ms('Server clock as Bo saves', 3000, { min: 0, max: 12_000, step: 100 }),
     writesAtMs: ms('Bo writes at', 7000, { min: 5100, max: 10_000, step: 100 }),
     hears: choice('Bo learns of the typo', ['by looking', 'on the phone']),
     anasWrites: count('Earlier writes on Ana’s server', 0, { min: 0, max: 20 }),

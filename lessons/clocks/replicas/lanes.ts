@@ -37,28 +37,44 @@ export function clerkLane(who: string): LaneOf {
     const isLost = id !== undefined && id === lostIn(trace);
     const looks: Partial<Record<string, Look>> = {
       saving: { look: 'thin', tone: 'waits', label: 'waits', says: 'waits for an answer' },
-      looking: { look: 'thin', tone: 'waits', label: 'looks', says: 'is refused, and looks' },
+      looking: {
+        look: 'thin',
+        tone: 'waits',
+        label: 'refused, tries again',
+        short: 'retries',
+        says: 'is refused, and tries again',
+      },
       refused: { ...blank, says: 'is refused' },
       saved: { look: 'bar', tone: 'holds', label: '“Saved”', says: `saved the ${id}` },
     };
     if (isLost) looks['saved'] = { ...looks['saved']!, wrong: true, says: 'thinks it’s saved' };
-    const changes = stepsOf(trace, `${who}/clerk`).map(({ atMs, to }) => ({ atMs, ...(looks[to] ?? blank) }));
+    const changes = stepsOf(trace, `${who}/clerk`)
+      // The look at a conflict and the retry share one span, which leaves room for its label.
+      .filter(({ from }) => from !== 'looking')
+      .map(({ atMs, to }) => ({ atMs, ...(looks[to] ?? blank) }));
     const spans = during(inTurn(changes), faultIntervals(trace, 'pause', who), { look: 'hatched' });
     return { id: who, name: nameOf(who), spans };
   };
 }
 
-/** What a replica has stored. A clerk's arrow ends at the moment that its stamp claims, so with a wrong clock it slants. */
+/** What a replica has stored, and when it refuses a write. */
 export function replicaLane(replica: string): LaneOf {
   return ({ trace }) => {
     const facts = replicatedWritesOf(trace);
     const lost = lostIn(trace);
     const own = facts.decisions.filter((decision) => decision.replica === replica);
-    const changes = own.map(({ step, stored }, index): LookChange => {
+    const changes = own.map(({ step, stored, is, replaces }, index): LookChange => {
       const hasLost = own.slice(0, index + 1).some(({ id }) => id === lost) && !stored.includes(lost!);
       if (stored.length > 1) return { atMs: step.atMs, ...ground('waits', stored.join(' and '), 'both') };
       const isFinal = stored[0] === facts.writes.at(-1)?.id && finallyStored(facts, replica).includes(stored[0]!);
-      return { atMs: step.atMs, ...ground(hasLost ? 'harm' : isFinal ? 'holds' : 'done', stored[0] ?? 'empty') };
+      const value = stored[0] ?? 'empty';
+      const look = ground(hasLost ? 'harm' : isFinal ? 'holds' : 'done', value);
+      const refusal = is === 'refused' && {
+        label: `refuses v${replaces}`,
+        short: value,
+        says: `has ${value}, and refuses v${replaces}`,
+      };
+      return { atMs: step.atMs, ...look, ...refusal };
     });
     const arrows = [
       ...own.flatMap((decision) => stampArrow(trace, decision, lost)),
@@ -73,14 +89,13 @@ function stampArrow(trace: Trace, { replica, id, step, stamp }: ReplicaDecision,
   if (step.event.type !== 'save' || !stamp) return [];
   const { who } = replicatedWritesOf(trace).writes.find((write) => write.id === id)!;
   const text = replicaStampText(stamp, replicas);
-  const arrivedMs = 'time' in stamp ? stamp.time.l : step.atMs;
   const tone = id === lost ? 'harm' : 'calls';
   return [
     {
       from: who,
       to: replica,
       sentMs: step.atMs,
-      arrivedMs,
+      arrivedMs: step.atMs,
       tone,
       label: `stamped ${text}`,
       short: text,

@@ -127,18 +127,26 @@ function comparisonOf(
   decision: ReplicaDecision,
   first: ReplicaDecision,
 ): WriteComparison | undefined {
-  const { step, is, stored, stamp, replaces } = decision;
+  const { step, is, stored, stamp } = decision;
   const { atMs } = step;
-  if (!stamp) {
-    if (step.event.type === 'answer' || step.event.type === 'copy') return undefined;
-    const read = `${nameOf(writeOf(reading, decision.id).who)} read v${replaces}`;
-    if (is === 'refused') return { atMs, texts: [`${read}: outdated`, `v${replaces}: outdated`], tone: 'waits' };
-    return { atMs, texts: [`${read}: still current`, `v${replaces}: still current`], tone: 'holds' };
-  }
+  if (!stamp) return versionCheckOf(reading, decision);
   if (stored.length > 1) return { atMs, texts: ['neither is higher', 'conflict'], tone: 'waits' };
   const [winner, loser] = (is === 'kept' ? [decision, first] : [first, decision]).map((own) => markOf(reading, own));
   const texts = winner === loser ? ['a tie: by name', 'a tie'] : [`${winner} beats ${loser}`, `${winner} > ${loser}`];
   return { atMs, texts, tone: stored.includes(reading.writes.at(-1)!.id) ? 'holds' : 'harm' };
+}
+
+/** Only the primary checks. A retry's wording keeps the refusal in view. */
+function versionCheckOf(reading: Reading, { id, step, is, replaces }: ReplicaDecision): WriteComparison | undefined {
+  if (step.event.type === 'answer' || step.event.type === 'copy') return undefined;
+  const { atMs } = step;
+  const version = `v${replaces}`;
+  const read = `${nameOf(writeOf(reading, id).who)} read ${version}`;
+  if (is === 'refused') return { atMs, texts: [`${read}: refused`, `${version} refused`], tone: 'waits' };
+  const refused = reading.decisions.find((other) => other.id === id && other.is === 'refused');
+  if (!refused) return { atMs, texts: [`${read}: still current`, `${version}: still current`], tone: 'holds' };
+  const refusal = `v${refused.replaces} refused`;
+  return { atMs, texts: [`${refusal}, then ${version} accepted`, `${refusal}, ${version} OK`], tone: 'holds' };
 }
 
 function messageOf(reading: Reading, { from, body, sentMs, passedMs, arrivedMs }: ReplicaMessage): ReplicaTraffic {

@@ -12,7 +12,7 @@
 export interface StageReplicas {
   sites: [Site, Site];
   messages: ReplicaTraffic[];
-  /** How long a message takes between them. */
+  /** How long a message takes between them, on top of the network's delay. */
   lagMs: number;
   /** When the link is down. */
   cuts: { fromMs: number; toMs: number }[];

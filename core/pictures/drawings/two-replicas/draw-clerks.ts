@@ -1,5 +1,6 @@
 import type { Tone } from '../../frame/figure/figure.ts';
-import { px } from '../../frame/figure/shape.ts';
+import { px, textWidth } from '../../frame/figure/shape.ts';
+import type { Point } from '../../frame/figure/sheet.ts';
 import { seconds } from '../../frame/stage/pen.ts';
 import {
   arrowhead,
@@ -15,9 +16,14 @@ import {
 import { formatDuration } from '../../../text/duration.ts';
 import type { Clerk, Site, StageReplicas } from './data.ts';
 
-/** What the clerk's screen says, once the write is entered. */
-export function clerkStatus({ entersMs, refusedMs, savedMs }: Clerk, atMs: number): { texts: string[]; tone: Tone } {
+const nameGap = 6;
+
+/** What the clerk knows or believes, once the write is entered. */
+export function clerkStatus(clerk: Clerk, atMs: number): { texts: string[]; tone: Tone } {
+  const { entersMs, refusedMs, savedMs, lostMs } = clerk;
   const waited = seconds(Math.min(atMs, savedMs) - entersMs);
+  if (atMs >= lostMs) return { texts: ['thinks it’s saved', 'thinks “Saved”', 'sees “Saved”'], tone: 'harm' };
+  if (atMs >= savedMs && refusedMs < savedMs) return { texts: ['“Saved” on 2nd try', '2nd try'], tone: 'holds' };
   if (atMs >= savedMs)
     return { texts: savedMs > entersMs ? [`“Saved” in ${waited}`, '“Saved”'] : ['“Saved”'], tone: 'holds' };
   if (atMs >= refusedMs) return { texts: ['refused, retries', 'retries'], tone: 'waits' };
@@ -29,33 +35,30 @@ export function drawClerk(scene: Scene, { sites }: StageReplicas, { id, clerk }:
   const frame = frameOf(scene, clerk.id);
   const [middle, y] = centreOf(frame);
   const size = plan.isTight ? 13 : 16;
-  const pad = plan.isTight ? 5 : 10;
+  const room = inset(frame, plan.isTight ? 5 : 10, 0);
   const hasEntered = now.atMs >= clerk.entersMs;
   pen.line(hasEntered ? 'line calls' : 'wire', [middle, frame.y + frame.height], [middle, frameOf(scene, id).y]);
   pen.rect('lit', inset(frame, 0.75), 8);
+  // The status gets all that the bare name leaves, and the name's longer wordings get the rest.
+  const statusRoom = room.width - textWidth(clerk.name, size, true) - nameGap;
+  const statusWidth = hasEntered ? drawClerkStatus(scene, clerk, [room.x + room.width, y], statusRoom) : 0;
   const place = sites.some((other) => other.clerk.entersMs < clerk.entersMs) ? '2nd' : '1st';
   const names = hasEntered
     ? [`${clerk.name}, ${place} at ${formatDuration(clerk.entersMs)}`, `${clerk.name}, ${place}`]
     : [];
-  const half = frame.width / 2 - pad;
-  writeFitting(scene, [...names, clerk.name], [frame.x + pad, baseline(y, size)], {
+  writeFitting(scene, [...names, clerk.name], [room.x, baseline(y, size)], {
     look: 'strong ink',
     size,
-    width: half,
+    width: room.width - statusWidth - nameGap,
   });
-  if (!hasEntered) return;
-  const { texts, tone } = clerkStatus(clerk, now.atMs);
-  const right = frame.x + frame.width - pad;
-  const small = plan.isTight ? 13 : 14;
-  if (now.atMs >= clerk.lostMs)
-    drawTag(scene, fitting(['“Saved”: false', '“Saved”'], half - 4, 13), 'harm', [right, y, 'end']);
-  else if (tone === 'waits') drawTag(scene, fitting(texts, half, small), tone, [right, y, 'end'], small);
-  else
-    writeFitting(scene, texts, [right, baseline(y, small), 'end'], {
-      look: `strong ${tone}`,
-      size: small,
-      width: half,
-    });
+}
+
+/** @returns its width. */
+function drawClerkStatus(scene: Scene, clerk: Clerk, [right, y]: Point, width: number): number {
+  const { texts, tone } = clerkStatus(clerk, scene.now.atMs);
+  const size = scene.plan.isTight || tone === 'harm' ? 13 : 14;
+  if (tone !== 'holds') return drawTag(scene, fitting(texts, width - 12, size), tone, [right, y, 'end'], size);
+  return writeFitting(scene, texts, [right, baseline(y, size), 'end'], { look: 'strong holds', size, width });
 }
 
 /** A clerk who corrects a write before it has reached their replica must have been phoned. The call goes past both replicas. */

@@ -18,7 +18,9 @@ test.each([
   ['replicas-hybrid', {}, '5 s #2 beats 5 s', '12 Elm St, the right house'],
   ['replicas-hybrid', quick, '1.3 s, gone; 21 Elm St, Ana’s typo, 5 s, kept', '21 Elm St, the wrong house'],
   ['replicas-vector', quick, 'neither is higher', 'on hold'],
-  ['replicas-versioned', quick, 'Bo read v1: still current', '12 Elm St, the right house'],
+  ['replicas', {}, 'entered 12 Elm St; thinks it’s saved', '21 Elm St, the wrong house'],
+  ['replicas-versioned', quick, 'v0 refused, then v1 accepted', '12 Elm St, the right house'],
+  ['replicas-versioned', {}, 'Bo read v1: still current', '12 Elm St, the right house'],
 ])('%s with %j shows what decided, and where the parcel is', (variant, knobs, decided, parcel) => {
   const stage = stageOf(variant, knobs);
   const described = describeStage(stage, stage.steps.at(-1)!, paint).join(' ');
