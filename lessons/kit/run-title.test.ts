@@ -15,10 +15,10 @@ test.each([
   expect(variantTitle(lesson, choose(lesson, { variant, knobs: [[knob, value]] }))).toBe(title);
 });
 
-test.each(lessons)('a variant of $id has its title until one of its own settings is changed', (lesson) => {
+test.each(lessons)('a variant of $id has its title until a setting that it states is changed', (lesson) => {
   for (const variant of lesson.variants) {
     expect(variantTitle(lesson, choicesOf(lesson, variant))).toBe(variant.title);
-    for (const id of [...Object.keys(variant.knobs ?? {}), ...(variant.titleKnobs ?? [])]) {
+    for (const id of variant.titleKnobs ?? Object.keys(variant.knobs ?? {})) {
       const { min, max } = lesson.knobs[id]!;
       const changed = choicesOf(lesson, variant, { [id]: choicesOf(lesson, variant).knobs[id] === min ? max : min });
       expect(variantTitle(lesson, changed), id).not.toBe(variant.title);

@@ -87,15 +87,15 @@ export function queueAt({ queue }: StageWorkerPool, atMs: number): QueuedRead[] 
   return queue.filter((read) => isDuring(read, atMs));
 }
 
-export type Fate = 'waits' | 'served' | 'left';
+export type CustomerFate = 'waits' | 'served' | 'left';
 
 /** @returns one for each customer who has come. */
-export function fatesAt({ customers }: StageWorkerPool, atMs: number): Fate[] {
+export function fatesAt({ customers }: StageWorkerPool, atMs: number): CustomerFate[] {
   return customers
     .filter(({ fromMs }) => fromMs <= atMs)
     .map(({ toMs, isServed }) => (atMs < toMs ? 'waits' : isServed ? 'served' : 'left'));
 }
 
-export function countCustomers(pool: StageWorkerPool, fate: Fate, atMs: number): number {
+export function countCustomers(pool: StageWorkerPool, fate: CustomerFate, atMs: number): number {
   return fatesAt(pool, atMs).filter((own) => own === fate).length;
 }
