@@ -613,6 +613,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   arrivals: {
     title: 'traffic',
+    subject: 'The traffic',
     triggers: { ...jitter, 'after gap': 'the next call is due', 'after gap [isLast]': 'the last call is made' },
   },
   flakyService: {
