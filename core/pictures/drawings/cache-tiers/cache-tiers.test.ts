@@ -7,7 +7,7 @@ import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { crampedTexts, pictureProblems, stageSizes } from '../../frame/fixtures/picture-problems.ts';
 import { dataOf } from '../fixtures/data-of.ts';
 import { isSkipping } from './bypass.ts';
-import { freshnessAt } from './data.ts';
+import { freshnessAt, isAnsweringLate } from './data.ts';
 
 function staged(variant: string, knobs = {}) {
   const trace = runOf(lesson, variant, lesson.seed, knobs);
@@ -60,6 +60,17 @@ test.each([2, 9, 12, 16, 20])('an empty cache passes on all %i customers a secon
 test('the two proof frames show the cause and its cure', () => {
   expect(storyTexts(staged('local').stage, proofMs)).toEqual(expect.arrayContaining(['Empty', 'not stored']));
   expect(storyTexts(staged('local-both').stage, proofMs)).toEqual(expect.arrayContaining(['stored', 'keeps up']));
+});
+
+test('answers are drawn as late only once the line is long', () => {
+  const tiers = dataOf('cache-tiers', staged('local').stage);
+  expect([0, 6000, proofMs].map((atMs) => isAnsweringLate(tiers, atMs))).toEqual([false, false, true]);
+});
+
+test('the waiting customers, the limit and the bars have labels', () => {
+  expect(storyTexts(staged('local').stage, proofMs)).toContainEqual(expect.stringMatching(/^\d+ waiting$/));
+  expect(storyTexts(staged('local-both').stage, proofMs)).toContain('7 at once');
+  expect(storyTexts(staged('local-skip').stage, proofMs)).toContainEqual(expect.stringMatching(/lookups$/));
 });
 
 test('a shop without a local cache keeps its plain boxes', () => {

@@ -72,6 +72,7 @@ function localCacheCode({ input: { rules }, lookup, query, limit, overload, latc
   const flaw = overload(rules.keeps.fallback ? 'no limit' : 'never stored');
   return [
     ...decoratorsOf(rules).map((text) => ({ text })),
+    bypass && { text: `# ms: Redis's last ${bypass.window} latencies` },
     { text: 'def get(key):' },
     { text: '  if key in local: return local[key]' },
     { text: '  try:' },
