@@ -22,9 +22,9 @@ export interface Fixes {
 
 const customers = 'customers/calls';
 /** Customers keep coming for this long after the hang. */
-const afterHangMs = 5000;
-/** They also keep coming until this time, where the story's timeline ends, so that no queue on it shrinks for want of customers. */
-const shortestRunMs = 30_000;
+const afterHangMs = 3000;
+/** They also keep coming until this time, where the story's shortest timeline ends, so that no queue on it shrinks for want of customers. */
+const shortestRunMs = 20_000;
 
 export function localShop(fixes: Fixes, knobs: ShopKnobs): Actors {
   const { hangFromMs, hangMs, perSecond, products, databaseMs, atOnce } = knobs;
