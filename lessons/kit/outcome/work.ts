@@ -6,7 +6,7 @@ import { openPlaces } from '../../../core/analysis/facts/lock-queue.ts';
 import { isComplete, stepsInto } from '../../../core/analysis/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { topic, who } from './note.ts';
-import type { OutcomeNote, OutcomeReader } from './outcome.ts';
+import type { OutcomeReader } from './outcome.ts';
 
 /** @param missing what the run lacks otherwise: `the report is never written`. */
 export function doneIf(isDone: (trace: Trace) => boolean, missing: string): Check {
@@ -27,15 +27,10 @@ export const anaIsReachable: Check = (trace) => {
   return didNotHappen(trace, 'Ana is dead, and clients are still sent to her');
 };
 
-/** @param why what spared the run: `Ana happens to write first`. */
-export function luckyNote(why: string): OutcomeNote {
-  return topic('luck', 'Safe only by luck')('open', 'yes', `Lucky: ${why}.`);
-}
-
 /** @param whyLucky is asked only about a whole run that meets its goal. It returns undefined if that took no luck. */
 export function luck(whyLucky: (trace: Trace) => string | undefined): OutcomeReader {
   return (trace, { goal }) => {
     const why = goal.verdict === 'holds' && isComplete(trace) ? whyLucky(trace) : undefined;
-    return why === undefined ? [] : [luckyNote(why)];
+    return why === undefined ? [] : [topic('luck', 'Safe only by luck')('open', 'yes', `Lucky: ${why}.`)];
   };
 }

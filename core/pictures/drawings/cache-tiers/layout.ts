@@ -12,9 +12,9 @@ const columns = {
 /** A pipe is widest at this many calls a second. */
 export const fullRate = 22;
 /** The room that a pipe's label takes. */
-export const labelHeight = 16;
+const labelHeight = 16;
 
-export function widestPipe(height: number): number {
+function widestPipe(height: number): number {
   return clamp((height - 110) / 7, 8, 36);
 }
 
