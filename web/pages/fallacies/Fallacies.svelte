@@ -86,7 +86,8 @@
     min-height: 40px;
     color: var(--soft);
     font: 15px var(--sans);
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
   }
   dd {
     margin-top: -6px;

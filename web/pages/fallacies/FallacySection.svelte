@@ -153,7 +153,9 @@
     font-weight: 600;
   }
   .crossed {
-    text-decoration: line-through 2px var(--violated);
+    text-decoration: line-through;
+    text-decoration-color: var(--violated);
+    text-decoration-thickness: 2px;
   }
   .code {
     grid-area: code;
