@@ -80,6 +80,12 @@ test('Enter on the page goes on, and the progress bar is one stop for Tab', asyn
   await expect(page.getByRole('link', { name: 'Explore this run' })).toBeFocused();
 });
 
+test('a link to a try in an ending that has changed opens the beat with that fault', async ({ page }) => {
+  await openBeat(page, 'kazoo-retry.html#9?from=1000&for=4000');
+  await expect(beatHeading(page)).toHaveText('How long can the call take?');
+  await expect(page.getByRole('slider').first()).toHaveAttribute('aria-valuenow', '4000');
+});
+
 test('a link and Back show a beat at rest, and an answer survives a reload', { tag: '@engines' }, async ({ page }) => {
   await openBeat(page, 'two-holders.html#13');
   const [words, endMs] = [await beatHeading(page).innerText(), await stageMs(page)];
