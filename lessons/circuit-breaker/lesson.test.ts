@@ -264,7 +264,7 @@ test.each([
   ['busy', { failing: 0 }, /^No harm done/],
   ['busy', { failing: 10 }, /^Lucky: the run ends with the count at 2,/],
   ['busy-in-a-row', { failing: 10 }, /^No harm done/],
-  ['busy-by-rate', { outage: 1 }, /^The breaker opens, and the outage costs \d+ calls/],
+  ['busy-by-rate', { outage: 1 }, /^The breaker opens .+, and the outage costs \d+ calls/],
 ])('what happened in %s with %o', (variant, knobs, says) => {
   expect(whatHappened(lesson, runOf(lesson, variant, 7, knobs)).says).toMatch(says);
 });

@@ -101,7 +101,8 @@ export const lostInOutage: OutcomeReader = (trace, { goal }) => {
   const outages = serviceOutages(trace);
   const lost = lostIn(breakerSteps(trace).filter(({ atMs }) => isIn(outages, atMs)));
   if (lost === 0) return [];
-  const breaker = openingsOf(trace).length > 0 ? 'The breaker opens' : 'The breaker stays closed';
+  const openings = openingsOf(trace).length;
+  const breaker = openings > 0 ? `The breaker opens ${times(openings)}` : 'The breaker stays closed';
   const heading = [breaker, `and the outage costs ${counted(lost, 'calls')}.`];
   return [topic('lost', 'Failed or refused during the outage')('open', counted(lost, 'calls'), heading)];
 };

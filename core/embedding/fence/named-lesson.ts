@@ -4,6 +4,7 @@ import { newNamesIn, withNewNames } from '../../../lessons/kit/element/new-names
 import { checkBeat } from '../../../lessons/kit/element/primer-attributes.ts';
 import type { FigureSettingName } from '../../../lessons/kit/element/settings.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
+import { isLesson, type Lesson } from '../../../lessons/kit/lesson.ts';
 import { whatHappened } from '../../../lessons/kit/outcome/outcome.ts';
 import { type Choices, draw, play, verdicts } from '../../../lessons/kit/run.ts';
 import type { Trace } from '../../trace/record.ts';
@@ -59,7 +60,7 @@ export function playLesson(catalog: Catalog, spec: FenceSpec): NamedLesson {
       : verdicts(choices.variant, trace).map(({ statement, verdict }) =>
           result(line, rename(statement).replace(/\.$/, ''), verdict === 'holds', verdict === 'holds' ? says : advice),
         );
-  const editions = model.earlier?.describesLaterRuns ? [model, model.earlier] : [model];
+  const editions = wordingsOf(model);
   const outcomesOf = (run: Trace) => editions.map((edition) => rename(whatHappened(edition, run)));
   const outcomes = outcomesOf(trace);
   const opposites = (): string[] =>
@@ -69,6 +70,14 @@ export function playLesson(catalog: Catalog, spec: FenceSpec): NamedLesson {
     });
   const descriptions = outcomes.map((outcome) => outcome.says);
   return { run: lessonRun(catalog, model, choices, trace, rename), says, isHarmed, descriptions, opposites, expected };
+}
+
+/** Each way in which a release may have described the model's runs. Up to 0.7.0, no heading spoke of undone work. */
+function wordingsOf(model: Model): Model[] {
+  const earlier = model.earlier?.describesLaterRuns ? [model.earlier] : [];
+  if (!isLesson(model)) return [model, ...earlier];
+  const withoutWork: Lesson = { ...model, story: { ...model.story, work: () => ({ verdict: 'holds' }) } };
+  return [model, withoutWork, ...earlier];
 }
 
 function chosenIn(catalog: Catalog, spec: FenceSpec): { model: Model; choices: Choices } {
