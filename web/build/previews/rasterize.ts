@@ -37,7 +37,7 @@ const paletteSize = 256;
 /** A colour on this many pixels is a fill. The others are shades at anti-aliased edges, or small marks. */
 const fillPixels = 2000;
 /** Shades closer than this, as a distance in RGB, share an entry. Fewer of them compress better. */
-const tolerance = 24;
+const tolerance = 48;
 
 /** Encodes an opaque picture with a palette, which takes a third of the bytes. Its fills stay exact. */
 export function indexedPng({ width, height, pixels }: Bitmap): Uint8Array {
