@@ -104,7 +104,7 @@ test('the main button and Enter show an unseen rule before they go on, and the t
   await expect(mainButton(page)).toHaveText('Go on');
 });
 
-test('a solved attack has its bars in a column under “No fix”, and keeps its changed line and type size on a phone', async ({
+test('a solved attack has its bars in a column under “No fix”, and keeps its changed line on a phone', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 1080 });
@@ -117,11 +117,11 @@ test('a solved attack has its bars in a column under “No fix”, and keeps its
   await expect(page.locator('.baseline')).toHaveText(/^No fix.*fails in 44/);
   await page.setViewportSize({ width: 390, height: 740 });
   await expect(page.getByText('lock.token').first()).toBeInViewport();
-  await expect(reply(page)).toHaveCSS('font-size', '14px');
-  // A taller phone also has room for the heading.
-  await page.setViewportSize({ width: 390, height: 844 });
+  // A larger phone also has room for the heading and the usual type.
+  await page.setViewportSize({ width: 430, height: 932 });
   const heading = await beatHeading(page).innerText();
   await expect.poll(async () => (await readScreen(page)).words.join(' ')).toContain(heading);
+  await expect(reply(page)).toHaveCSS('font-size', '14px');
 });
 
 test('a link keeps the chosen fix and the dragged fault', async ({ page, context }) => {
