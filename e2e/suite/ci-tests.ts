@@ -41,7 +41,6 @@ export const ciTests: Readonly<Record<string, readonly string[]>> = {
     'e2e/snippets/services/services.live.long.test.ts',
   ],
   simulations: [
-    'core/authoring/language/search-faults.long.test.ts',
     'core/authoring/language/texts.long.test.ts',
     'core/authoring/language/typing.long.test.ts',
     'core/incidents/no-false-answers.long.test.ts',

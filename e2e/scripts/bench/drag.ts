@@ -6,6 +6,7 @@ import { handleOf, openPage, withServer, withSite } from './site.ts';
 const beats = {
   'light: two-holders': 'two-holders.html#17',
   'medium: timing-not-load': 'timing-not-load.html#19',
+  'heavy: latency-aware-cache': 'latency-aware-cache.html#14',
   'heavy: retry-storm': 'retry-storm.html#5',
 };
 const dragMs = 1500;
