@@ -104,8 +104,7 @@ const failing = fc
   .chain((calls) => scripts.map((script): KazooScript => ({ ...script, calls })));
 
 test('kazoo calls, waits and gives up as ours does', needs(kazoo), () => {
-  const seed = Date.now() % 1e9;
-  const sample = [...fc.sample(scripts, { numRuns: 300, seed }), ...fc.sample(failing, { numRuns: 300, seed })];
+  const sample = [...fc.sample(scripts, 300), ...fc.sample(failing, 400)];
   const theirs = runKazoo(kazoo.found!.python, sample);
   const differing = sample.flatMap((script, index) => {
     const [a, b] = [ours(script), theirs[index]!];
@@ -113,7 +112,7 @@ test('kazoo calls, waits and gives up as ours does', needs(kazoo), () => {
     const near = (x: number, y: number) => Math.abs(x - y) < 1e-6 * longest * 2;
     const same =
       a.at.length === b.at.length && a.at.every((at, call) => near(at, b.at[call]!)) && near(a.endedAt, b.endedAt);
-    return same && a.raised === b.raised ? [] : [{ seed, script, ours: a, theirs: b }];
+    return same && a.raised === b.raised ? [] : [{ script, ours: a, theirs: b }];
   });
   expect(differing.slice(0, 1)).toEqual([]);
   // A comparison in which nothing is retried would show nothing.
