@@ -1,5 +1,6 @@
 import type { DesignDiagnostic } from '../../authoring/design/design.ts';
 import type { DesignSearchOptions } from '../../authoring/design/search/search-design.ts';
+import { isGap } from '../../authoring/design/search/summary-paragraph.ts';
 import type { SearchSlice } from '../design/design-report.ts';
 import { searchInThread } from '../design/run-in-thread.ts';
 import { checkDesign } from '../docs/check-design.ts';
@@ -75,7 +76,7 @@ function summaryLines({ summary, hasEnded, isCutShort }: SearchSlice): string[] 
 
 /** The first four fields are those of a text. */
 function searchAsJson(search: SearchSlice) {
-  const { found, hasEnded, runs, unjudged, isCutShort } = search;
+  const { found, hasEnded, runs, unjudged, isCutShort, summary } = search;
   return {
     harm: found?.message ?? null,
     add: found?.lines ?? [],
@@ -83,6 +84,7 @@ function searchAsJson(search: SearchSlice) {
     isDone: hasEnded && !isCutShort,
     line: found?.line,
     unjudged,
+    untested: summary.filter(isGap).map(({ text }) => text),
     notes: found?.notes,
     says: found?.heading ?? summaryLines(search).join('\n'),
   };

@@ -1,6 +1,6 @@
 <!-- What the run or the search found, and the button that starts and stops the search. -->
 <script lang="ts">
-  import type { SummaryParagraph } from '../../../core/authoring/design/search/summary.ts';
+  import type { SummaryParagraph } from '../../../core/authoring/design/search/summary-paragraph.ts';
   import { counted } from '../../../core/text/count.ts';
   import type { DesignRunner } from './design-runner.svelte.ts';
   import Notes from './Notes.svelte';
@@ -21,8 +21,8 @@
   const report = $derived(search?.report);
   const found = $derived(isSearching || runner.mistake ? undefined : runner.found);
   const summary = $derived(isSearching ? [] : (report?.summary ?? []));
-  /** An idle claim is why the verdict isn't green, so it isn't folded. */
-  const isCaveat = ({ topic }: SummaryParagraph): boolean => topic !== 'result' && topic !== 'idleClaim';
+  /** An idle claim or an untried fault is why the verdict isn't green, so it isn't folded. */
+  const isCaveat = ({ topic }: SummaryParagraph): boolean => !['result', 'idleClaim', 'untried'].includes(topic);
   const caveats = $derived(summary.length > 0 ? summary.filter(isCaveat) : found?.assumed.map((text) => ({ text })));
   /** One button, so that it keeps the focus. */
   const action = $derived.by(() => {

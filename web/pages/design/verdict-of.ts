@@ -1,3 +1,4 @@
+import { isGap } from '../../../core/authoring/design/search/summary-paragraph.ts';
 import { counted } from '../../../core/text/count.ts';
 import type { DesignRunner } from './design-runner.svelte.ts';
 import type { ReplayReply, WrittenReply } from './replies.ts';
@@ -58,11 +59,10 @@ function brokenHeading({ replay, search }: RunnerState): string {
   return search?.state === 'finished' && search.options.another ? 'No other counterexample found.' : 'It still breaks.';
 }
 
-/** A search that finds nothing is good news only if it could judge every run, and had something to break. */
+/** A search that finds nothing is good news only if it could judge every run, tried its faults, and had something to break. */
 function quietVerdict({ replay, search }: RunnerState, asWritten: PageVerdict): Pick<PageVerdict, 'mark' | 'heading'> {
-  const { unjudged, summary } = search!.report!;
   const heading = 'No counterexample found.';
-  if (unjudged > 0 || summary.some(({ topic }) => topic === 'idleClaim')) return { mark: 'waits', heading };
+  if (search!.report!.summary.some(isGap)) return { mark: 'waits', heading };
   // A design whose bug was a deadlock needs no claim.
   if (replay?.outcome === 'survives' && asWritten.mark !== 'waits')
     return { mark: 'holds', heading: 'Your fix holds.' };

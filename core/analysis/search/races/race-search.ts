@@ -183,14 +183,16 @@ export class RaceSearch<Subject extends RaceSubject> {
   }
 
   *#inject(base: Varied<Subject>, moment: RacePoint & { restMs: number }, isBrief: boolean): CostedSteps {
-    const { restMs, ...point } = moment;
+    const { restMs, exactMs = [], ...point } = moment;
     const probe = (lastsMs: number): SweepProbe => this.#probe(base, { ...point, lastsMs });
     if (!hasLength(point.kind)) return yield probe(0).cost;
     const roomMs = base.subject.roomMs(base.variation, point);
     if (isBrief) return roomMs < briefMs ? undefined : yield probe(briefMs).cost;
+    const maxMs = (): number => Math.min(roomMs, this.#toBeatMs() - lengthOf(base.variation));
+    for (const ms of exactMs) if (ms <= maxMs()) yield probe(ms).cost;
     yield* sweep({
       minMs: 0,
-      maxMs: () => Math.min(roomMs, this.#toBeatMs() - lengthOf(base.variation)),
+      maxMs,
       firstMs: point.kind === 'kill' ? briefMs : Math.ceil(restMs) + 1,
       includesTies: base.variation === unchanged,
       probe,

@@ -29,7 +29,10 @@ export interface RaceFault extends Candidate<RaceKind> {
 }
 
 /** A place in a run where a fault can begin. */
-export type RacePoint = Omit<RaceFault, 'lastsMs'>;
+export interface RacePoint extends Omit<RaceFault, 'lastsMs'> {
+  /** Sizes at which two values coincide. They change no order of events, so a sweep would miss them. */
+  exactMs?: readonly number[];
+}
 
 export interface MovedStart {
   start: number;

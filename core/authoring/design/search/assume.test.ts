@@ -59,7 +59,7 @@ test('a failed call is searched by default', async () => {
 test('the verdict repeats the assumptions, and says what breaks outside them', async () => {
   const summary = await summaryOf(`${retried} assume({ fail: false, pause: '30s', kill: [shop] });`);
   expect(summary.assumed).toMatch(
-    /^The design assumes that no call fails, freezes last at most 30 s and only Shop can crash\./,
+    /^The design assumes that no call fails, freezes last at most 30 s in all and only Shop can crash\./,
   );
   expect(summary.outside).toBe(
     'Outside these assumptions, it breaks if Bank’s reply to Shop’s “charge” is lost, so the call throws.',
@@ -127,4 +127,130 @@ test.each([
   ['at(1, shop, () => assume({}))', 'belongs at the top level'],
 ])('%s is refused', async (line, message) => {
   await expect(designOf(`${retried}\n${line};`)).rejects.toThrow(message);
+});
+
+describe('a call to ZooKeeper can fail', () => {
+  const queue = (call: string) => `
+    const app = participant('App');
+    const zk = zookeeper();
+    at(0, app, async (me) => {
+      await ${call};
+      me.jobs = (await retry({ tries: 5, wait: '1s' }, () => zk.getChildren('/'))).filter((name) => name.startsWith('job'));
+    });
+    claim('The job is queued once.', () => app.jobs?.length === 1);`;
+  const create = `zk.create('/job-', '', { mode: 'persistentSequential' })`;
+
+  test('after the write is applied', async () => {
+    const source = queue(`retry({ tries: 5, wait: '1s' }, () => ${create})`);
+    const { counterexample } = await searchOf(source + only('fail: true'));
+    expect(counterexample!.heading).toBe(
+      'It breaks if ZooKeeper’s reply to App’s “create” is lost as the connection breaks.',
+    );
+    expect(counterexample!.lines).toEqual(["fault.fail('ZooKeeper', 'App', { nth: 2 });"]);
+    expect(await linesOf(source + only('fail: [zk]'))).toBeUndefined();
+  });
+
+  test('before the write is applied', async () => {
+    expect(await linesOf(queue(`${create}.catch(() => {})`) + only('fail: true'))).toBe(
+      "fault.fail('App', 'ZooKeeper', { nth: 2 });",
+    );
+  });
+
+  test('and a run breaks just as if the message were lost, even if nothing catches the error', async () => {
+    expect(await linesOf(queue(create) + only('fail: true'))).toBe("fault.fail('App', 'ZooKeeper', { nth: 2 });");
+    expect(await linesOf(queue(create) + only('drop: true'))).toMatch(/^fault\.drop\(.*nth: 2/);
+  });
+
+  test('and a wait for a znode that this leaves behind is a counterexample', async () => {
+    const source = `
+      const ana = participant('Ana');
+      const zk = zookeeper('ZooKeeper', { znodes: { '/taken': '' } });
+      const bo = participant('Bo');
+      at(0, ana, () => zk.delete('/taken').catch(() => {}));
+      at('5s', bo, async (me) => {
+        await new Promise((wake) => retry({ wait: '2s' }, () => zk.exists('/taken', wake)).then((stat) => stat || wake()));
+        me.leads = true;
+      });
+      claim('Bo takes over.', () => bo.leads === true);`;
+    expect(await linesOf(source + only('fail: true'))).toBe("fault.fail('Ana', 'ZooKeeper', { nth: 2 });");
+    const unclaimed = source.replace('bo.leads === true', 'true');
+    expect((await summaryOf(unclaimed + only('fail: true'))).unjudged).toContain(
+      'after a connection to ZooKeeper broke',
+    );
+  });
+});
+
+describe('a clock can step back', () => {
+  const timed = (claim: string) => `
+    const app = participant('App', { readings: [] });
+    at(0, app, async (me) => { me.readings.push(Date.now()); await sleep(200); me.readings.push(Date.now()); });
+    claim('It holds.', () => { const [first, second] = app.readings; return ${claim}; });`;
+
+  test('by more than the run has lasted', async () => {
+    expect(await linesOf(timed('second > first - 500') + only(`skew: '1s'`))).toMatch(
+      /fault\.skew\('App', '-7\d\dms'\)/,
+    );
+    expect(await linesOf(timed('second > first - 500') + only(`skew: '600ms'`))).toBeUndefined();
+  });
+
+  test('onto a time that it has shown before', async () => {
+    expect(await linesOf(timed('second !== first') + only(`skew: '1s'`))).toContain("'-200ms'");
+  });
+
+  test('but a negative time is no counterexample, since no real clock shows one', async () => {
+    expect(await linesOf(timed('first >= 0 && second >= 0') + only(`skew: '1s'`))).toBeUndefined();
+  });
+});
+
+test('a limit is a total, and the verdict says what breaks if each fault may reach it', async () => {
+  const { summary } = await searchOf(`
+    const app = participant('App');
+    const db = store('DB');
+    at(0, app, (me) => timeout('1500ms', () => db.incr('a')).catch(() => (me.isLate = true)));
+    claim('It is in time.', () => !app.isLate);
+    ${only(`delay: '1s'`)}`);
+  expect(summary.find(({ topic }) => topic === 'assumed')!.text).toContain('late by at most 1 s in all');
+  expect(summary.find(({ topic }) => topic === 'outside')).toMatchObject({
+    text: expect.stringMatching(/^With a limit for each fault instead of a total, it breaks if/),
+    lines: ["fault.delay('App', 'DB', '1s');", "fault.delay('DB', 'App', '500ms');"],
+  });
+});
+
+describe('a fault that was allowed, but never tried, is named', () => {
+  test('with the reason', async () => {
+    const summary = await summaryOf(counted + only(`drop: true, fail: true, skew: '1s'`));
+    expect(summary.result).toMatch(/^No counterexample/);
+    expect(summary.untried).toBe(
+      'Not tried, although the design allows them: failed calls, since nobody awaited a call; wrong clocks, since nobody read a clock.',
+    );
+  });
+
+  test('for each participant of a list', async () => {
+    const summary = await summaryOf(`${counted} const idle = participant('Idle'); ${only('pause: [stock, idle]')}`);
+    expect(summary.untried).toContain('freezes for Idle,');
+  });
+
+  test('among the counts, if the design doesn’t name it', async () => {
+    const summary = await summaryOf(counted);
+    expect(summary.untried).toBeUndefined();
+    expect(summary.tried).toContain('Not tried: failed calls, since nobody awaited a call.');
+  });
+
+  test('and a search without any fault is no test', async () => {
+    expect(await summaryOf(counted + only(''))).toMatchObject({
+      result: expect.stringMatching(/^Not tested\./),
+      untried: 'No fault was tried.',
+    });
+  });
+});
+
+test('the verdict says what our client did for the design', async () => {
+  const using = (call: string) => `
+    const app = participant('App');
+    const zk = zookeeper('ZooKeeper', { session: '4s' });
+    at(0, app, () => ${call}.catch(() => {}));`;
+  expect((await summaryOf(using(`zk.lock('/a')`) + only('fail: true'))).standIn).toMatch(/zk\.lock.*failed release/);
+  expect((await summaryOf(using(`zk.exists('/a')`) + only('fail: true'))).standIn).toBeUndefined();
+  const slow = `zk.exists('/a').then(() => sleep('5s')).then(() => zk.exists('/a'))`;
+  expect((await summaryOf(using(slow) + only('pause: true'))).standIn).toMatch(/^After a session expired/);
 });

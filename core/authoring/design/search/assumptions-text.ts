@@ -3,13 +3,14 @@
 import { faultNames, type FaultAssumption, type FaultName } from '../../../machines/program/assumptions.ts';
 import type { DesignPlan } from '../../../machines/program/design-protocol.ts';
 import { formatFirst, formatList } from '../../../text/sentence.ts';
+import { lockCaveat } from '../lock-services.ts';
 import type { CaseSubject } from './case-subject.ts';
 import { exactDuration, nameIn } from './heading.ts';
 
 interface AssumptionWords {
   never: string;
   always: string;
-  /** Followed by a time. */
+  /** Followed by a time, which is a total. */
   limited?: string;
   only?: (names: string) => string;
 }
@@ -40,7 +41,7 @@ const words: Record<FaultName, AssumptionWords> = {
   duplicate: {
     never: 'no message is duplicated',
     always: 'any request can be duplicated',
-    limited: 'a duplicate follows within',
+    limited: 'duplicates are late by at most',
     only: (names) => `only requests to ${names} can be duplicated`,
   },
   pause: {
@@ -73,8 +74,11 @@ const words: Record<FaultName, AssumptionWords> = {
 function describeAssumption(plan: DesignPlan, name: FaultName, { who, maxMs, isForGood }: FaultAssumption): string {
   const { never, always, limited, only } = words[name];
   if (who) return who.length === 0 ? never : only!(who.map((id) => nameIn(plan, id)).join(' or '));
-  if (maxMs !== undefined) return `${limited} ${exactDuration(maxMs)}`;
-  return isForGood && name === 'kill' ? `${always} for good` : always;
+  if (maxMs !== undefined) return `${limited} ${exactDuration(maxMs)} in all`;
+  const hasZooKeeper = plan.sessionMs !== undefined;
+  if (name === 'duplicate' && hasZooKeeper) return `${always} unless it is to ZooKeeper`;
+  if (name !== 'kill' || !isForGood) return always;
+  return `anybody ${hasZooKeeper ? 'but ZooKeeper ' : ''}can crash for good`;
 }
 
 /** @returns `The design assumes that no call fails.`, or one such sentence for each case if they differ. */
@@ -94,6 +98,7 @@ export function describeImplied(subjects: readonly CaseSubject[]): string {
     subjects.some(({ scope }) => scope.halt) ? 'every other fault ends' : 'every fault ends',
     unreachedMs < Infinity && `nothing outlasts a TTL or timeout of ${exactDuration(unreachedMs)}`,
     isUnstated('duplicate') && words.duplicate.never,
+    subjects.some(({ standIns }) => standIns.hasSleep) && 'no sleep ends early',
     'code is atomic between awaits',
     isUnstated('skew') && subjects.some(({ readsClock }) => readsClock) && words.skew.never,
     'the initial data never varies',
@@ -101,6 +106,16 @@ export function describeImplied(subjects: readonly CaseSubject[]): string {
   const also = subjects.some(({ designCase }) => designCase.plan.assumed) ? 'also ' : '';
   return `The search ${also}assumed that ${formatList(assumptions.filter((text) => text !== false))}.${describeDurable(subjects)}`;
 }
+
+/** What our client did in these runs that the author's own library may not do. */
+export function describeStandIns(subjects: readonly CaseSubject[]): string[] {
+  return [
+    ...(subjects.some(({ standIns }) => standIns.hasLock) ? [lockCaveat] : []),
+    ...(subjects.some(({ standIns }) => standIns.hasNewSession) ? [newSessionCaveat] : []),
+  ];
+}
+
+const newSessionCaveat = 'After a session expired, zk opened a new one by itself, which not every library does.';
 
 function describeDurable(subjects: readonly CaseSubject[]): string {
   const crashing = subjects.filter(({ scope }) => scope.kill);

@@ -10,9 +10,9 @@ import { sum } from '../../../collections/sum.ts';
 import type { NewCall, RaceSubject, StartRange, VariedRun } from '../../../analysis/search/races/subject.ts';
 import {
   hasLength,
-  kindOf,
   singlesOf,
   unchanged,
+  type ChangeKind,
   type MovedStart,
   type RaceFault,
   type RacePoint,
@@ -22,6 +22,7 @@ import { defaultLimits } from '../../../analysis/search/search.ts';
 import type { TraceRecord } from '../../../trace/record.ts';
 import type { DesignCase, DesignRun } from '../design.ts';
 import { ampleRecords } from '../hidden-hangs.ts';
+import { clocksAhead } from './clock-faults.ts';
 import { disturbanceOf, faultPoints } from './fault-points.ts';
 import {
   brokenAsWritten,
@@ -39,6 +40,8 @@ import { parseMessage, sendsBetween } from './messages.ts';
 import { Reach } from './reach.ts';
 import { callsIn, deadlinesOf, designShape, isCrash, isExpiry, turnOf, waitsIn } from './read-run.ts';
 import { covers, type SearchScope } from './scope.ts';
+import { StandIns } from './stand-ins.ts';
+import { TriedChanges } from './untried.ts';
 
 /** A TTL of an hour or more is meant to outlast any fault, so outwaiting it would prove nothing, unless `assume` allows that. */
 const outlastsFaultsMs = 3_600_000;
@@ -55,10 +58,12 @@ export class CaseSubject implements RaceSubject {
   readonly scope: SearchScope;
   readonly calm: VariedRun;
   readonly reach: Reach;
+  readonly tried = new TriedChanges();
   readonly unjudged = new Map<UnjudgedReason, { count: number; example: DisturbedRun }>();
   /** By participant, over all runs. */
   readonly durableFields = new Map<string, Set<string>>();
   readsClock = false;
+  readonly standIns = new StandIns();
   /** The shortest timer that no disturbance outlasts. */
   unreachedMs = Infinity;
   /** Its `runUntil`. */
@@ -97,6 +102,7 @@ export class CaseSubject implements RaceSubject {
 
   run(variation: Variation): VariedRun {
     this.#cost = 0;
+    this.tried.add(this.designCase.plan, variation);
     const disturbed = this.#play(variation, this.#laterEndMs(variation), this.#maxRecords(variation));
     const judgement = this.#judge(variation, disturbed);
     if (typeof judgement === 'string') {
@@ -161,25 +167,38 @@ export class CaseSubject implements RaceSubject {
     return endOf(variation) + Math.max(pastWaitsMs, usualMs);
   }
 
-  roomMs(variation: Variation, { kind, fromMs, isBackwards }: RacePoint): number {
-    // `Date.now()` starts at 0, and designs don't expect it to be negative.
-    const reachMs = isBackwards ? Math.floor(fromMs - preludeMs) : this.reachMs(variation);
-    return Math.min(reachMs, this.#leftMs(variation, kind));
+  roomMs(variation: Variation, point: RacePoint): number {
+    // A wrong clock makes no run longer.
+    const isFree = point.kind === 'skew' && this.readsClock;
+    const reachMs = Math.max(this.reachMs(variation), isFree ? Math.max(clockReachMs, this.#statedMs) : 0);
+    return Math.min(reachMs, this.#leftMs(variation, point));
   }
 
   /** A limit is for the whole run, since two freezes of 30 s in a row are one of 60 s. */
-  #leftMs({ starts, faults }: Variation, kind: keyof SearchScope): number {
+  #leftMs({ faults }: Variation, point: RacePoint): number {
+    const { maxMs = Infinity, isForEach } = this.scope[point.kind] ?? {};
+    const targetOf = ({ message, targets }: RacePoint): string => message ?? targets.join();
+    const sharing = faults.filter(
+      (fault) => fault.kind === point.kind && (!isForEach || targetOf(fault) === targetOf(point)),
+    );
+    return maxMs - sum(sharing.map(({ lastsMs }) => lastsMs));
+  }
+
+  /** How far these starts have moved, together. */
+  #movedMs(starts: readonly MovedStart[]): number {
     const written = this.cues(unchanged);
-    const usedMs =
-      kind === 'start'
-        ? starts.map(({ start, atMs }) => Math.abs(preludeMs + atMs - written[start]!.atMs))
-        : faults.map((fault) => (fault.kind === kind ? fault.lastsMs : 0));
-    return (this.scope[kind]?.maxMs ?? Infinity) - sum(usedMs);
+    return sum(starts.map(({ start, atMs }) => Math.abs(preludeMs + atMs - written[start]!.atMs)));
   }
 
   isAtLimit(single: Variation): boolean {
-    return this.#leftMs(single, kindOf(single)) === 0;
+    const [fault] = single.faults;
+    return fault ? this.#leftMs(single, fault) === 0 : this.#movedMs(single.starts) === this.scope.start?.maxMs;
   }
+
+  readonly possibleKinds = memoize((): ReadonlySet<ChangeKind> => {
+    const kinds = new Set<ChangeKind>(this.moments(this.calm.records).map(({ kind }) => kind));
+    return this.starts(unchanged).length > 0 ? kinds.add('start') : kinds;
+  });
 
   allows(variation: Variation): boolean {
     const { starts, faults } = variation;
@@ -189,7 +208,7 @@ export class CaseSubject implements RaceSubject {
       );
     return (
       starts.every(isInRange) &&
-      faults.every((fault) => covers(this.scope, fault) && this.#leftMs(variation, fault.kind) >= 0)
+      faults.every((fault) => covers(this.scope, fault) && this.#leftMs(variation, fault) >= 0)
     );
   }
 
@@ -207,7 +226,8 @@ export class CaseSubject implements RaceSubject {
     const starts = this.cues(variation);
     const timeOf = (start: number) => starts[start]!.atMs - preludeMs;
     const inOrder = [...starts.keys()].sort((a, b) => timeOf(a) - timeOf(b));
-    const leftMs = this.#leftMs(variation, 'start');
+    const { maxMs: limitMs = Infinity, isForEach } = this.scope.start ?? {};
+    const leftMs = limitMs - (isForEach ? 0 : this.#movedMs(variation.starts));
     return inOrder.flatMap((start) => {
       const { who } = starts[start]!;
       if (who === narrator || variation.starts.some((move) => move.start === start)) return [];
@@ -263,7 +283,19 @@ export class CaseSubject implements RaceSubject {
     return { run, disturbances };
   }
 
-  #judge(variation: Variation, disturbed: DisturbedRun) {
+  /** Harm that needs `Date.now()` to be negative doesn't count, so such a run must also break with every clock moved ahead. */
+  #judge(variation: Variation, disturbed: DisturbedRun): RunJudgement {
+    const judgement = this.#judgeAsPlayed(variation, disturbed);
+    const ahead = typeof judgement === 'object' ? clocksAhead(this.designCase.plan, variation) : [];
+    if (ahead.length === 0) return judgement;
+    const disturbances = [...ahead, ...(judgement as BrokenRun).disturbances];
+    const run = this.designCase.run(disturbances);
+    this.#cost += run.records.length;
+    const shifted = judgeRun(this.#baseline, { run, disturbances }, () => undefined);
+    return typeof shifted === 'object' ? judgement : shifted;
+  }
+
+  #judgeAsPlayed(variation: Variation, disturbed: DisturbedRun): RunJudgement {
     return judgeRun(this.#baseline, disturbed, () => {
       if (this.untilMs === undefined) return undefined;
       const recoveryMs = 2 * Math.max(this.untilMs, this.#longestWaitMs, longestTimerIn(disturbed.run));
@@ -293,6 +325,7 @@ export class CaseSubject implements RaceSubject {
   #read({ plan, records, ending, durableFields }: DesignRun): Omit<VariedRun, 'harm' | 'cost'> {
     const readsClock = records.some((record) => turnOf(record)?.hasReadClock);
     this.reach.add(records);
+    this.standIns.add(records);
     this.readsClock ||= readsClock;
     for (const [who, fields] of Object.entries(durableFields)) {
       const known = this.durableFields.get(who) ?? new Set();

@@ -13,10 +13,9 @@ import {
 import { roundToMicros } from '../../../simulator/scenario/faults.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { TraceRecord } from '../../../trace/record.ts';
-import { codeEffects } from '../code-effects.ts';
 import { drawsRandom } from '../random-numbers.ts';
+import { skewPoints } from './clock-faults.ts';
 import { numberedMessages, parseMessage } from './messages.ts';
-import { turnOf } from './read-run.ts';
 import { covers, type SearchScope } from './scope.ts';
 
 /** Enough to meet a chance of one in twenty, nineteen times out of twenty. */
@@ -62,6 +61,7 @@ function callPoints(usual: readonly RacePoint[], records: readonly TraceRecord[]
   return usual.flatMap((point): RacePoint[] => {
     if (point.kind !== 'drop') return [];
     const message = messages.get(point.message!)!;
+    if (point.targets.includes(zookeeperId)) return zookeeperCallPoints(point, message.type, scope);
     const isAwaited = awaited.has(message['call']);
     const canRepeat = message.type === 'invoke' && !(isAwaited && scope.duplicate?.isForEvents);
     return [
@@ -69,6 +69,12 @@ function callPoints(usual: readonly RacePoint[], records: readonly TraceRecord[]
       ...(canRepeat ? [{ ...point, kind: 'duplicate' as const }] : []),
     ];
   });
+}
+
+/** The connection can break before ZooKeeper gets a request, or before its reply arrives. A lost message has the same effect. */
+function zookeeperCallPoints(drop: RacePoint, messageType: string, scope: SearchScope): RacePoint[] {
+  const isOfCall = messageType === 'request' || messageType === 'reply';
+  return isOfCall && !covers(scope, drop) ? [{ ...drop, kind: 'fail' }] : [];
 }
 
 /** A start comes before a fault of the same instant. If starts can't move freely, an earlier fault has to hold them up. */
@@ -81,28 +87,6 @@ function beforeStarts(usual: readonly RacePoint[], records: readonly TraceRecord
   return usual
     .filter((point) => (point.kind === 'pause' || point.kind === 'partition') && meetsStart(point))
     .map((point) => ({ ...point, fromMs: point.fromMs - 1 }));
-}
-
-/** A clock that is read can be ahead from the start. It can also jump either way, as can that of a store with TTLs. */
-function skewPoints(usual: readonly RacePoint[], records: readonly TraceRecord[]): RacePoint[] {
-  const whoever = (does: (record: TraceRecord) => unknown): string[] => [
-    ...new Set(records.filter(does).map(({ actor }) => participantOf(actor))),
-  ];
-  const readers = whoever((record) => turnOf(record)?.hasReadClock).filter((who) => who !== narrator);
-  const expirers = whoever((record) =>
-    codeEffects(record).some((each) => each.type === 'marked' && each.mark.is === 'key' && each.mark.ttlMs),
-  );
-  const jumps = usual.filter(
-    ({ kind, targets: [who = ''], fromMs }) =>
-      kind === 'pause' && fromMs > preludeMs + 1 && (readers.includes(who) || expirers.includes(who)),
-  );
-  return [
-    ...readers.map((who): RacePoint => ({ kind: 'skew', targets: [who], fromMs: preludeMs })),
-    // A jump comes just before the step that is to see it.
-    ...jumps.flatMap(({ targets, fromMs }) =>
-      [false, true].map((isBackwards): RacePoint => ({ kind: 'skew', targets, fromMs: fromMs - 0.5, isBackwards })),
-    ),
-  ];
 }
 
 const seedPoints = range(seedsTried).map((index): RacePoint => ({

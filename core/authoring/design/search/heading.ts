@@ -1,4 +1,4 @@
-import type { DesignPlan, Disturbance } from '../../../machines/program/design-protocol.ts';
+import { zookeeperId, type DesignPlan, type Disturbance } from '../../../machines/program/design-protocol.ts';
 import { formatTimeOfDay } from '../../../text/duration.ts';
 import { capitalize, formatList } from '../../../text/sentence.ts';
 import { operationOf } from '../../../trace/fields.ts';
@@ -80,8 +80,9 @@ function describeDraws({ plan, records }: DesignRun): string {
   return `other random numbers come up for ${formatList([...new Set(drawers)])}`;
 }
 
-/** Nobody waits for an event, so nothing throws if it fails. */
+/** Nobody waits for an event, so nothing throws if it fails. Nor does a lock, which tries again. */
 function whoIsTold({ records }: DesignRun, { who, other, nth }: NthMessage): string {
+  if (who === zookeeperId || other === zookeeperId) return ' as the connection breaks';
   return sendsBetween(records, who, other)[nth - 1]?.message['isEvent'] ? '' : ', so the call throws';
 }
 

@@ -3,9 +3,12 @@
 import {
   preludeMs,
   resetMessage,
+  zookeeperId,
   type DesignClaim,
   type Disturbance,
 } from '../../../machines/program/design-protocol.ts';
+import { machineOf } from '../../../trace/participant-of.ts';
+import type { TraceRecord } from '../../../trace/record.ts';
 import { codeEffects } from '../code-effects.ts';
 import type { ClaimResult, DesignDiagnostic, DesignRun, Waiter } from '../design.ts';
 import { falseClaim, hangsOf, notableWaitMs, skippedStarts } from '../findings.ts';
@@ -32,6 +35,7 @@ export type UnjudgedReason =
   | 'stranded'
   | 'uncaught'
   | 'stuck'
+  | 'blocked'
   | 'skipped'
   | 'cutShort'
   | 'endless'
@@ -74,17 +78,26 @@ export function judgeRun(
   const isStuck = isStuckByTiming(baseline, disturbed);
   const waiting = isStuck || suspectWaiters(baseline, run).length > 0 ? baseline.hiddenHangs(disturbed) : [];
   if (waiting.length > 0) return brokenByEnding({ ...disturbed, run: { ...run, ending: 'hang', waiting } });
-  if (failed.length === 0) return isStuck ? 'stuck' : undefined;
+  if (failed.length === 0 && isStuck) return 'stuck';
+  if (failed.length === 0)
+    return baseline.asWritten.ending === 'finished' && waitsByOwnFault(run) ? 'blocked' : undefined;
   if (skipsStart(baseline, disturbed) && invariantsAmong(failed, baseline).length === 0) return 'skipped';
   if (endsByFailedCall(disturbed)) return brokenBy(invariantsAmong(failed, baseline), disturbed) ?? 'uncaught';
   const longer = withAmpleTime();
   if (longer && run.ending === 'cutShort') return judgeLonger(baseline, longer, run.endMs);
   // Even when all code has finished, `runUntil` may have been waiting for a key to expire.
   if (longer && longer.run.ending !== 'endless' && falseClaims(longer.run).length === 0) return undefined;
-  if (run.ending === 'finished') return brokenBy(failed, disturbed);
+  if (run.ending === 'finished' || waitsByOwnFault(run)) return brokenBy(failed, disturbed);
   return (
     brokenBy(invariantsAmong(failed, baseline), disturbed) ?? (run.ending === 'cutShort' ? 'cutShort' : 'stranded')
   );
+}
+
+/** A client learns that its connection to ZooKeeper broke, so that loss explains no wait. The design's reaction to it does. */
+function waitsByOwnFault({ ending, records }: DesignRun): boolean {
+  const isOnConnection = ({ kind, actor }: TraceRecord): boolean =>
+    kind === 'lost' && (actor === zookeeperId || machineOf(actor) === 'session');
+  return ending === 'stranded' && !hasLoss(records.filter((record) => !isOnConnection(record)));
 }
 
 /** A design without a `catch` says nothing of what follows an error, just as one without a timeout says nothing of a loss. */

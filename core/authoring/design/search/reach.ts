@@ -59,6 +59,8 @@ interface CaseReach {
 /** A sentence or two for each remark. */
 interface ReachRemarks {
   idleClaims: string[];
+  /** There are claims, and nothing could have broken any of them. */
+  isEveryClaimIdle: boolean;
   unrunCode: string[];
 }
 
@@ -68,7 +70,7 @@ export function describeReach(subjects: readonly { reach: Reach }[], runs: numbe
     const inspected = reach.designCase.inspect();
     return inspected ? { reach, inspected } : [];
   });
-  if (cases.length < subjects.length) return { idleClaims: [], unrunCode: [] };
+  if (cases.length < subjects.length) return { idleClaims: [], isEveryClaimIdle: false, unrunCode: [] };
   const remarks = cases.flatMap((each) => claimRemarks(each, runs));
   const isIdle = (text: string): boolean => remarks.every(({ claim, remark }) => claim.text !== text || remark);
   const idle = new Map(
@@ -77,15 +79,26 @@ export function describeReach(subjects: readonly { reach: Reach }[], runs: numbe
   const alarms = cases.flatMap(({ inspected }) =>
     inspected.claims.flatMap((claim) => claim?.fields.filter(({ isAlarm }) => isAlarm).map(({ name }) => name) ?? []),
   );
-  return { idleClaims: [...idle.values()].slice(0, maxClaims), unrunCode: describeUnrun(cases[0]!.inspected, alarms) };
+  return {
+    idleClaims: [...idle.values()].slice(0, maxClaims),
+    isEveryClaimIdle: idle.size > 0 && remarks.every(({ isUnchanged }) => isUnchanged),
+    unrunCode: describeUnrun(cases[0]!.inspected, alarms),
+  };
 }
 
-function claimRemarks(each: CaseReach, runs: number): { claim: DesignClaim; remark: string | undefined }[] {
-  return each.reach.designCase.plan.claims.flatMap((claim, index) =>
-    claim.kind === 'bug'
-      ? []
-      : { claim, remark: describeUnseen(each.reach, claim) ?? describeUnchanged(each, index, runs) },
-  );
+interface ClaimRemark {
+  claim: DesignClaim;
+  remark: string | undefined;
+  /** Nothing that it reads ever changed. A text that it never saw is only a hint, since it may forbid that text. */
+  isUnchanged: boolean;
+}
+
+function claimRemarks(each: CaseReach, runs: number): ClaimRemark[] {
+  return each.reach.designCase.plan.claims.flatMap((claim, index) => {
+    if (claim.kind === 'bug') return [];
+    const unchanged = describeUnchanged(each, index, runs);
+    return { claim, remark: describeUnseen(each.reach, claim) ?? unchanged, isUnchanged: unchanged !== undefined };
+  });
 }
 
 function describeUnseen(reach: Reach, claim: DesignClaim): string | undefined {

@@ -6,6 +6,8 @@ import type { FaultAssumption, Assumptions, FaultName } from '../../../machines/
 interface ChangeLimit extends Pick<FaultAssumption, 'maxMs' | 'who'> {
   /** Only messages that nobody awaits. */
   isForEvents?: boolean;
+  /** The time limits each message, start or participant separately, and not their total. */
+  isForEach?: boolean;
 }
 
 /** A kind that is absent isn't tried. */
@@ -15,7 +17,7 @@ const changeKinds = ['start', ...raceKinds] as const;
 /** Most correct designs aren't meant to survive these. */
 const onlyIfNamed: readonly ChangeKind[] = ['duplicate', 'skew', 'halt'];
 
-function faultNameOf(kind: ChangeKind): FaultName {
+export function faultNameOf(kind: ChangeKind): FaultName {
   if (kind === 'start') return 'startAt';
   return kind === 'halt' ? 'kill' : kind;
 }
@@ -37,6 +39,14 @@ export function assumedScope(assumed: Assumptions = {}): SearchScope {
   return scopeOf((kind) => limitOf(kind, assumed));
 }
 
+/** The kinds that have a time limit, if that applied to each of their targets. Authors often read it that way. */
+export function forEachScope(assumed: Assumptions = {}): SearchScope {
+  return scopeOf((kind) => {
+    const limit = limitOf(kind, assumed);
+    return limit?.maxMs === undefined ? undefined : { ...limit, isForEach: true };
+  });
+}
+
 /** The kinds that the assumptions limit or leave out, without their limits. An assumption can hide a bug. */
 export function outsideScope(assumed: Assumptions = {}): SearchScope {
   const scope = scopeOf((kind) => {
@@ -50,13 +60,15 @@ export function outsideScope(assumed: Assumptions = {}): SearchScope {
   return { ...(start && { start }), ...scope };
 }
 
+type TargetedChange = Pick<RacePoint, 'targets'> & { kind: ChangeKind };
+
 /** Whether a change to these participants is in the scope, whatever its size. */
-export function covers(
-  scope: SearchScope,
-  { kind, targets }: Pick<RacePoint, 'targets'> & { kind: ChangeKind },
-): boolean {
-  const limit = scope[kind];
-  // A message's last target is its receiver. A partition hits both sides.
-  const victims = kind === 'partition' ? targets : targets.slice(-1);
-  return limit !== undefined && (!limit.who || victims.some((who) => limit.who!.includes(who)));
+export function covers(scope: SearchScope, change: TargetedChange): boolean {
+  const limit = scope[change.kind];
+  return limit !== undefined && (!limit.who || victimsOf(change).some((who) => limit.who!.includes(who)));
+}
+
+/** A message's last target is its receiver. A partition hits both sides. */
+export function victimsOf({ kind, targets }: TargetedChange): readonly string[] {
+  return kind === 'partition' ? targets : targets.slice(-1);
 }

@@ -11,8 +11,9 @@ import { withCause } from './cause.ts';
 import { headingOf } from './heading.ts';
 import { brokenAsWritten, linesFor, type BrokenRun } from './judge-run.ts';
 import { KnownHarms } from './known-harms.ts';
-import { assumedScope, outsideScope, type SearchScope } from './scope.ts';
-import { countUnjudged, summaryOf, type QuietSearch, type SummaryParagraph } from './summary.ts';
+import { assumedScope, forEachScope, outsideScope, type SearchScope } from './scope.ts';
+import { countUnjudged, summaryOf, type QuietSearch } from './summary.ts';
+import type { SummaryParagraph } from './summary-paragraph.ts';
 
 export interface DesignSearchOptions {
   /** How many counterexamples to find and set aside first. */
@@ -70,8 +71,21 @@ interface BrokenCase {
 type SearchSteps<Result> = Generator<DesignSearch, Result>;
 
 const longerFactor = 5;
-/** The budget for what breaks outside the assumptions, as a share of the main one. */
-const outsideShare = 0.15;
+
+/** A short search for what breaks if the assumptions are lifted. */
+interface OutsideSearch {
+  scopeOf: (assumed: Assumptions | undefined) => SearchScope;
+  /** How its counterexample's heading begins. */
+  lead: string;
+  /** Its budget, as a share of the main one. */
+  share: number;
+}
+
+const outsideSearches: readonly OutsideSearch[] = [
+  { scopeOf: forEachScope, lead: 'with a limit for each fault instead of a total, ', share: 0.08 },
+  { scopeOf: outsideScope, lead: 'outside these assumptions, ', share: 0.15 },
+];
+const outsideShare = sum(outsideSearches.map(({ share }) => share));
 
 /**
  * Looks for the simplest counterexample in any case. Yields after every run, so the caller can stop at any point.
@@ -90,7 +104,7 @@ export function* searchDesign(design: Design, options: DesignSearchOptions = {})
   }
 }
 
-/** One search within the assumptions and, if that is quiet, a short one outside them. */
+/** One search within the assumptions and, if that is quiet, short ones outside them. */
 class DesignSearchRound {
   readonly #design: Design;
   readonly #known: readonly KnownHarms[];
@@ -98,7 +112,7 @@ class DesignSearchRound {
   readonly #overallPart: (part: number) => number;
   readonly #subjects: CaseSubject[];
   readonly #search: RaceSearch<CaseSubject>;
-  #outside: QuietSearch['outside'];
+  readonly #outside: QuietSearch['outside'] = [];
 
   constructor(design: Design, known: readonly KnownHarms[], effort: number, overallPart: (part: number) => number) {
     this.#design = design;
@@ -109,7 +123,7 @@ class DesignSearchRound {
     this.#search = new RaceSearch(this.#subjects, effort);
   }
 
-  #subjectsIn(scopeOf: (assumed: Assumptions | undefined) => SearchScope): CaseSubject[] {
+  #subjectsIn(scopeOf: OutsideSearch['scopeOf']): CaseSubject[] {
     return this.#design.cases.map(
       (each, index) => new CaseSubject(each, scopeOf(each.plan.assumed), this.#known[index]!),
     );
@@ -122,25 +136,32 @@ class DesignSearchRound {
     }
     for (const part of this.#search.steps()) yield this.#progress(part / (1 + outsideShare));
     const { found } = this.#search;
-    if (!found) return yield* this.#searchOutside();
-    const { subject, variation } = found;
-    return { caseIndex: this.#subjects.indexOf(subject), variation, broken: subject.reproduce(variation) };
+    if (found) {
+      const { subject, variation } = found;
+      return { caseIndex: this.#subjects.indexOf(subject), variation, broken: subject.reproduce(variation) };
+    }
+    let spent = 1;
+    for (const outside of outsideSearches) {
+      const within = yield* this.#searchOutside(outside, spent);
+      if (within) return within;
+      spent += outside.share;
+    }
+    return undefined;
   }
 
   /** @returns a counterexample only if it turns out to be within the assumptions. */
-  *#searchOutside(): SearchSteps<BrokenCase | undefined> {
-    const subjects = this.#subjectsIn(outsideScope);
-    const search = new RaceSearch(subjects, this.#effort * outsideShare);
-    for (const part of search.steps()) yield this.#progress((1 + part * outsideShare) / (1 + outsideShare));
+  *#searchOutside({ scopeOf, lead, share }: OutsideSearch, spent: number): SearchSteps<BrokenCase | undefined> {
+    if (this.#design.cases.every(({ plan }) => Object.keys(scopeOf(plan.assumed)).length === 0)) return undefined;
+    const subjects = this.#subjectsIn(scopeOf);
+    const search = new RaceSearch(subjects, this.#effort * share);
+    for (const part of search.steps()) yield this.#progress((spent + part * share) / (1 + outsideShare));
     if (!search.found) return undefined;
     const { subject, variation } = search.found;
     const caseIndex = subjects.indexOf(subject);
     const broken = subject.reproduce(variation);
     if (this.#subjects[caseIndex]!.allows(variation)) return { caseIndex, variation, broken };
-    const heading = headingOf(subject.designCase, broken.run, broken.disturbances, {
-      lead: 'outside these assumptions, ',
-    });
-    this.#outside = { heading, lines: linesFor(broken) };
+    const heading = headingOf(subject.designCase, broken.run, broken.disturbances, { lead });
+    this.#outside.push({ heading, lines: linesFor(broken) });
     return undefined;
   }
 

@@ -6,18 +6,13 @@ import type { RaceCounts } from '../../../analysis/search/races/race-search.ts';
 import { counted, formatCount } from '../../../text/count.ts';
 import { formatLongDuration } from '../../../text/duration.ts';
 import { formatList } from '../../../text/sentence.ts';
-import { describeImplied, describeStated } from './assumptions-text.ts';
+import { describeImplied, describeStandIns, describeStated } from './assumptions-text.ts';
 import type { CaseSubject } from './case-subject.ts';
 import { describeDisturbances } from './heading.ts';
 import { linesFor, type UnjudgedReason } from './judge-run.ts';
 import { describeReach } from './reach.ts';
-
-export interface SummaryParagraph {
-  topic: 'result' | 'unjudged' | 'idleClaim' | 'reached' | 'assumed' | 'outside' | 'tried';
-  text: string;
-  /** Code to show after the text. */
-  lines?: string[];
-}
+import type { SummaryParagraph } from './summary-paragraph.ts';
+import { changeWords, describeUntried } from './untried.ts';
 
 export interface QuietSearch {
   subjects: readonly CaseSubject[];
@@ -26,7 +21,7 @@ export interface QuietSearch {
   /** How many counterexamples were set aside, to find another. */
   known: number;
   /** What breaks if the assumptions are lifted. */
-  outside?: { heading: string; lines: string[] } | undefined;
+  outside: { heading: string; lines: string[] }[];
 }
 
 const unjudgedTexts: Record<UnjudgedReason, { why: string; remedy: string }> = {
@@ -50,6 +45,10 @@ const unjudgedTexts: Record<UnjudgedReason, { why: string; remedy: string }> = {
     why: 'somebody waited for ever, because of either a deadlock or a fault that the design injects',
     remedy: 'Give the call a timeout, or search without that fault.',
   },
+  blocked: {
+    why: 'somebody waited for ever after a connection to ZooKeeper broke, although every claim held',
+    remedy: 'Claim that the work gets done.',
+  },
   skipped: {
     why: 'a claim was false, but an at() never ran because its participant was down',
     remedy: 'Claim something that holds without that work, or use claim.always.',
@@ -68,15 +67,22 @@ export function summaryOf(search: QuietSearch): SummaryParagraph[] {
   const { subjects, count, outside } = search;
   const reasons = Object.keys(unjudgedTexts) as UnjudgedReason[];
   const stated = describeStated(subjects.map(({ designCase }) => designCase));
-  const { idleClaims, unrunCode } = describeReach(subjects, search.runs);
+  const { idleClaims, isEveryClaimIdle, unrunCode } = describeReach(subjects, search.runs);
+  const { named, unnamed } = describeUntried(subjects);
+  const isCalm = subjects.every(({ tried }) => tried.byKind.size === 0);
+  const untried = [...(isCalm ? ['No fault was tried.'] : []), ...(named ? [named] : [])].join(' ');
+  const paragraphs = (topic: SummaryParagraph['topic'], texts: string[]): SummaryParagraph[] =>
+    texts.flatMap((text) => (text ? { topic, text } : []));
   return [
-    { topic: 'result', text: describeResult(search) },
+    { topic: 'result', text: `${isCalm || isEveryClaimIdle ? 'Not tested. ' : ''}${describeResult(search)}` },
     ...reasons.flatMap((reason) => describeUnjudged(subjects, reason) ?? []),
-    ...idleClaims.map((text) => ({ topic: 'idleClaim' as const, text })),
-    ...unrunCode.map((text) => ({ topic: 'reached' as const, text })),
+    ...paragraphs('idleClaim', idleClaims),
+    ...paragraphs('untried', [untried]),
+    ...paragraphs('reached', unrunCode),
+    ...paragraphs('standIn', [describeStandIns(subjects).join(' ')]),
     { topic: 'assumed', text: [...stated, describeImplied(subjects)].join(' ') },
-    ...(outside ? [{ topic: 'outside' as const, text: outside.heading, lines: outside.lines }] : []),
-    { topic: 'tried', text: describeTried(count) + describeGaps(count) },
+    ...outside.map(({ heading, lines }) => ({ topic: 'outside' as const, text: heading, lines })),
+    { topic: 'tried', text: describeTried(count) + (unnamed ? ` ${unnamed}` : '') + describeGaps(count) },
   ];
 }
 
@@ -101,23 +107,10 @@ function describeResult({ subjects, runs, known }: QuietSearch): string {
   return `${result} There is no claim or claim.always to break${where}, so it could find only ${sought}.`;
 }
 
-const changeNames: Record<keyof RaceCounts['tried'], [one: string, several: string]> = {
-  start: ['moved start', 'moved starts'],
-  seed: ['other series of random numbers', 'other series of random numbers'],
-  delay: ['late message', 'late messages'],
-  drop: ['lost message', 'lost messages'],
-  fail: ['failed call', 'failed calls'],
-  duplicate: ['duplicate', 'duplicates'],
-  pause: ['freeze', 'freezes'],
-  partition: ['partition', 'partitions'],
-  kill: ['crash', 'crashes'],
-  halt: ['crash for good', 'crashes for good'],
-  skew: ['wrong clock', 'wrong clocks'],
-  pair: ['pair of these', 'pairs of these'],
-};
+const changeNames = { ...changeWords, pair: { one: 'pair of these', several: 'pairs of these' } };
 
 function describeTried({ tried, longestMs }: RaceCounts): string {
-  const counts = Object.entries(changeNames).flatMap(([kind, [one, several]]) => {
+  const counts = Object.entries(changeNames).flatMap(([kind, { one, several }]) => {
     const count = tried[kind as keyof typeof changeNames] ?? 0;
     return count > 0 ? `${formatCount(count)} ${count > 1 ? several : one}` : [];
   });

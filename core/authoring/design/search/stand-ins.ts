@@ -1,0 +1,26 @@
+import type { TraceRecord } from '../../../trace/record.ts';
+import { codeEffects } from '../code-effects.ts';
+
+/** Which of our parts have stood in for the author's own, in any run of one case. */
+export class StandIns {
+  /** It stands for work, which may really end sooner. */
+  hasSleep = false;
+  hasLock = false;
+  /** A client opened a session that no code had asked for, which it does after an expiry. */
+  hasNewSession = false;
+
+  add(records: readonly TraceRecord[]): void {
+    let unaskedSessions = 0;
+    for (const record of records) {
+      if (record.kind === 'session' && record.change === 'opened') unaskedSessions++;
+      for (const effect of codeEffects(record)) {
+        if (effect.type === 'spawn' && 'sessionMs' in effect) unaskedSessions--;
+        if (effect.type !== 'marked') continue;
+        const { mark } = effect;
+        this.hasSleep ||= mark.is === 'sleeps' && mark.forMs !== null;
+        this.hasLock ||= mark.is === 'zk' && mark.method === 'lock';
+      }
+    }
+    this.hasNewSession ||= unaskedSessions > 0;
+  }
+}
