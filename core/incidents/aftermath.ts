@@ -20,6 +20,8 @@ export interface Aftermath {
   believesUntilMs: number;
   /** Its belief or its writes go on after the end of the period that was read. */
   isCutShort?: true;
+  /** Its log ends without showing that it noticed the loss or released the lock. */
+  isOpenEnded?: true;
   /** Only the user says that this log belongs to the session. */
   isAssumed?: true;
   /** The clock that timed its writes; the client's own by default. */
@@ -132,6 +134,7 @@ export function aftermathFromLog(
     session,
     ...(isSeen && workOf(after, log, isBusy)),
     believesUntilMs: isSeen ? Math.max(lastWriteMs, Math.min(believedMs, untilMs, stoppedAtMs)) : toMs,
+    ...(!doubted && noticedMs === toMs && untilMs === Infinity && { isOpenEnded: true }),
     ...(goesOn && { isCutShort: true }),
     ...(shiftMs > 0 && { maybeAheadMs }),
     ...(silence && shiftMs === 0 && { silence: { ...silence, wasPaused: whose === 'client' } }),
@@ -219,7 +222,9 @@ const nearMs = 1000;
 
 function causeOfExpiry(log: ClientLog, lostMs: number): LossDiagnosis['whose'] | undefined {
   const loss = log.losses.find(({ expiry }) => expiry && expiry.atMs > lostMs - nearMs);
-  return loss && accountOfLosses({ ...log, isRecognised: true, served: [], losses: [loss] })?.whose;
+  const account = loss && accountOfLosses({ ...log, isRecognised: true, served: [], losses: [loss] });
+  // A report takes `client` to mean a pause.
+  return account?.isOwnTimeout ? 'unknown' : account?.whose;
 }
 
 /** A silence of this share of the session timeout may have cost the session. */

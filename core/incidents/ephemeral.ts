@@ -54,6 +54,8 @@ export interface Ephemeral {
   openedMs?: number | undefined;
   /** Its predecessor may be missing from the log, so it may have been waiting when it seems to have held. */
   isDoubtful?: boolean;
+  /** It got to the front after missing transactions, so a client from those may still have been ahead of it. */
+  isPresumed?: true;
   /**
    * A Curator reader that queued behind a writer while its own session held the write lock. If the same thread asked,
    * Curator before 5.5 granted it at once, long before `heldFromMs`. False if the client was seen to wait.

@@ -68,7 +68,7 @@ test.each([
     02:10:00 ana makes /result
     + leaves /jobs/x
     02:20:00 ben leaves /jobs/x`,
-    /^Every holder of \/jobs\/x released it; no session expired\.$/,
+    /^Every holder of \/jobs\/x released it; no session expired\. The logs end at \S+ 02:20:00 UTC\.$/,
   ],
   [
     'a client waits for a znode that it left behind',
@@ -110,7 +110,7 @@ test.each([
     02:00:01 ana enters /jobs/x
     02:01:00 ana leaves /jobs/x
     02:02:00 ZooKeeper sweeps /jobs/x`,
-    /released it; no session expired. ZooKeeper itself deleted \/jobs\/x at 02:02:00 UTC, .* NoNode/,
+    /released it; no session expired.* ZooKeeper itself deleted \/jobs\/x at 02:02:00 UTC, .* NoNode/,
   ],
   [
     'others still wait when the log ends',
@@ -201,7 +201,7 @@ test('what was lost before the time that was asked for is mentioned, and not den
     03:11:00 cy leaves /jobs/x`);
   const { says } = tell(log, Date.parse('2026-12-17T02:30Z'));
   expect(says).toEqual([
-    'Nobody lost /jobs/x after 2026-12-17 02:30:00 UTC. Before that, ana lost it at 02:10:00 UTC.',
+    'Nobody lost /jobs/x after 2026-12-17 02:30:00 UTC. The logs end at 2026-12-17 03:11:00 UTC. Earlier, ana lost it at 02:10:00 UTC.',
   ]);
 });
 

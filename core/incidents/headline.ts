@@ -9,7 +9,7 @@ import { formatLongDuration } from '../text/duration.ts';
 
 export function incidentHeadline(incident: Incident, options: NarrationOptions): Headline {
   const { text, topic } = baseHeadline(incident, options);
-  const base = `${capitalizeName(text)}${assumedText(options)}${sweptText(incident, options)}`;
+  const base = `${capitalizeName(text)}${presumedText(incident)}${assumedText(options)}${sweptText(incident, options)}`;
   const overlap = incident.overlaps.at(-1);
   if (!overlap) return { text: base, topic };
   const downgrade = downgradeText(incident.path, overlap, options);
@@ -85,7 +85,7 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
 /** Whether the client's log shows what it believed after the loss. */
 function knowsAfter(aftermath: Aftermath | undefined): boolean {
   if (!aftermath) return false;
-  const isSure = !aftermath.isBlind && aftermath.maybeAheadMs === undefined;
+  const isSure = !aftermath.isBlind && aftermath.maybeAheadMs === undefined && !aftermath.isOpenEnded;
   return isSure || aftermath.gaveUpMs !== undefined || aftermath.doubtedMs !== undefined;
 }
 
@@ -142,23 +142,33 @@ function workOf(options: NarrationOptions): string {
   if (writes && writes.length > 0) return ` ${name} wrote ${times(writes.length, aftermath)} after losing it.`;
   if (maybeAheadMs !== undefined)
     return ` ${name}’s clock may differ from ZooKeeper’s, so its log doesn’t show whether it worked after the loss.`;
-  const first = work.find(({ kind }) => kind === 'mayWrite') ?? work[0];
+  const first = work.find(({ kind }) => kind === 'mayWrite') ?? work.find(({ kind }) => kind === 'refused') ?? work[0];
   if (first) {
     const quote = `“${first.text.trim().slice(0, 100)}” at ${wallClockTime(first.atMs, options)}`;
     if (first.kind === 'mayWrite') return ` ${name}’s log goes on after the loss, perhaps with writes: ${quote}.`;
     if (first.kind === 'refused') return ` ${name} tried to write after the loss, and failed: ${quote}.`;
-    return ` By its own log, ${name} did not write after the loss: ${quote}.`;
+    return ` By its own log, ${name} skipped a write after the loss: ${quote}.${writes ? noWriteText(options, aftermath) : ''}`;
   }
   if (!writes) return ` ${name} had stopped relying on it by then.`;
   if (aftermath.doubtedMs !== undefined)
     return ` By its own log, ${name} had known since ${wallClockTime(aftermath.doubtedMs, options)} that it might lose it, and no line after the loss is about a write.`;
-  const until =
-    aftermath.seenUntilMs === undefined ? '' : ` between the loss and ${wallClockTime(aftermath.seenUntilMs, options)}`;
+  return noWriteText(options, aftermath);
+}
+
+function noWriteText(options: NarrationOptions, { name, seenUntilMs }: Aftermath): string {
+  const until = seenUntilMs === undefined ? '' : ` between the loss and ${wallClockTime(seenUntilMs, options)}`;
   return ` ${name}’s log mentions no write${until}.`;
 }
 
 function times(count: number, { isCutShort }: Aftermath): string {
   return `${isCutShort ? 'at least ' : ''}${count === 1 ? 'once' : `${count} times`}`;
+}
+
+/** A znode that was created in missing transactions shows in the log only when it is deleted. */
+function presumedText({ lost, successor, holdings }: Incident): string {
+  const named = lost ? [lost, successor] : holdings.filter(({ toMs }) => toMs === Infinity);
+  if (!named.some((holding) => holding?.ephemeral.isPresumed)) return '';
+  return ' This assumes that the missing transactions hide no client that was ahead in line.';
 }
 
 function assumedText({ aftermath }: NarrationOptions): string {

@@ -35,7 +35,7 @@ test.each([
 ])('%s makes the writer’s own reader wait for a queued writer', (_, writer, reader) => {
   expect(read(downgrade(writer, `${reader}0000000002`))).toEqual({
     held: 'ana 1-4, ben 4-13, ana 13-20',
-    says: 'Every holder of /rw released it; no session expired.',
+    says: 'Every holder of /rw released it; no session expired. The logs end at 2026-12-17 02:00:20 UTC.',
   });
 });
 
@@ -59,13 +59,15 @@ test.each([
 ])('a downgrade in Curator before 5.5 is reported if %s leaves before %s', (first, last) => {
   const { held, says } = read(downgrade('a__WRIT__', 'c__READ__0000000002', [first, last]));
   expect(held).toContain('ben 4-');
-  expect(says).toMatch(/^ana and ben may both have held \/rw for 9 s from 02:00:04 UTC.* Nobody lost \/rw\.$/);
+  expect(says).toMatch(
+    /^ana and ben may both have held \/rw for 9 s from 02:00:04 UTC.* Nobody lost \/rw\. The logs end/,
+  );
 });
 
 test('since Curator 5.5, the next writer waits for a downgraded lock', () => {
   expect(read(downgrade('a__WRIT__', 'c__READ__0000000000', ['ana', 'ben']))).toEqual({
     held: 'ana 1-4, ana 3-13, ben 13-20',
-    says: 'Every holder of /rw released it; no session expired.',
+    says: 'Every holder of /rw released it; no session expired. The logs end at 2026-12-17 02:00:20 UTC.',
   });
 });
 

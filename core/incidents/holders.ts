@@ -84,7 +84,7 @@ class QueueReplay {
     this.#gone.add(ephemeral);
     if (!this.#holders.delete(ephemeral)) return;
     if (this.#writer === ephemeral) this.#writer = undefined;
-    // A client released it, so no unknown predecessor was left.
+    // A client released it, so most likely no unknown predecessor was left. It may also have given up waiting.
     if (ephemeral.end === 'released' || ephemeral.end === 'closed') this.#isDoubtful = false;
   }
 
@@ -134,6 +134,7 @@ class QueueReplay {
     ephemeral.heldFromMs ??= fromMs;
     // Sequence number 0 has no predecessor.
     if (this.#isDoubtful && ephemeral.number !== 0) ephemeral.isDoubtful = true;
+    if (this.#missed > 0 && ephemeral.number !== 0) ephemeral.isPresumed = true;
     this.#holders.add(ephemeral);
     if (ephemeral.kind === 'exclusive') this.#writer = ephemeral;
   }

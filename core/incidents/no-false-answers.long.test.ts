@@ -98,6 +98,12 @@ describe('a client’s clock', () => {
     });
   });
 
+  test('a log that ends before its client notices the loss gives no all-clear', () => {
+    const skipped = textFile('ana.log.1', '2026-12-17T02:10:01.000Z INFO report - skipping the write of page 3');
+    const text = report([...serverLog(lost), logOf([['02:00:00', 'connected'], ...early], 0), skipped]);
+    expect(text).toMatch(/If ana was still running, both believed they held it\. By its own log, ana skipped a write/);
+  });
+
   test('the doubt is stated', () => {
     const log = logOf([['02:00:00', 'connected'], ...early], 30);
     expect(report([...serverLog(lost), log])).toMatch(/doesn’t show whether it worked[^]*may be up to 30 s fast/);

@@ -32,7 +32,7 @@ function earlierLossText({ losses }: Incident, options: NarrationOptions): strin
   const who = nameOf(lost.ephemeral.session);
   const mayOverlap = successor && nameOf(successor.ephemeral.session) !== who && sinceMs - lost.toMs <= longAloneMs;
   const doubt = mayOverlap ? ` If ${who} hadn’t noticed yet, it still believed that it held it.` : '';
-  return ` Before that, ${who} lost it at ${wallClockTime(lost.toMs, options)}.${doubt}`;
+  return ` Earlier, ${who} lost it at ${wallClockTime(lost.toMs, options)}.${doubt}`;
 }
 
 /** A longer pause is rare, and any running client has noticed the loss by then. */
@@ -83,7 +83,7 @@ function listHeadline({ path, queue }: Incident, options: NarrationOptions): Hea
       topic,
     };
   if (options.untilMs !== undefined) return { text: `${path} lost no entry${periodText(options)}.`, topic };
-  return { text: `No session in ${path} expired${periodText(options)}.`, topic };
+  return { text: `No session in ${path} expired${periodText(options)}.${endText(options)}`, topic };
 }
 
 const onlySnapshots = 'Whether anything was lost is in the transaction logs, which are missing.';
@@ -104,6 +104,11 @@ function periodText({ sinceMs, untilMs, shownMs = (ms) => ms }: NarrationOptions
   if (since && until) return ` between ${since} and ${until}`;
   if (since) return ` after ${since}`;
   return until ? ` up to ${until}` : '';
+}
+
+/** Nothing shows that a later file is missing, so an all-clear says how far it reaches. */
+function endText({ logged, untilMs, shownMs = (ms) => ms }: NarrationOptions): string {
+  return logged && untilMs === undefined ? ` The logs end at ${formatDayAndTime(shownMs(logged.toMs))}.` : '';
 }
 
 function atEnd({ untilMs, shownMs = (ms) => ms }: NarrationOptions): string {
@@ -128,10 +133,11 @@ function lockHeadline(incident: Incident, options: NarrationOptions): Headline {
     return { text, topic };
   }
   if (!isKnown) return { text: `${nobody} lost ${path}${period}, but part of its history is missing.`, topic };
-  if (period !== '' || overlaps.length > 0) return { text: `Nobody lost ${path}${period}.`, topic };
+  if (period !== '' || overlaps.length > 0) return { text: `Nobody lost ${path}${period}.${endText(options)}`, topic };
   // Of a very long queue, waiters that expired long ago are forgotten.
   const isQuiet = !queue.cutAt && !queue.ephemerals.some(({ end }) => end === 'expired');
-  return { text: `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`, topic };
+  const text = `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`;
+  return { text: `${text}${endText(options)}`, topic };
 }
 
 function stillHeld(

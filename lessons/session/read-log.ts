@@ -8,10 +8,10 @@ import type { LogReading } from '../kit/model.ts';
  */
 export function readLog(log: string): LogReading | undefined {
   const lines = log.split(/\r\n?|\n/);
-  const worst = diagnoseLogs([{ name: 'client', lines: () => lines }])[0]?.judgement;
-  if (!worst) return undefined;
-  const { text, whose, silentMs, timeoutMs, expired } = worst;
-  if (whose === 'client')
+  const [worst] = diagnoseLogs([{ name: 'client', lines: () => lines }]);
+  if (!worst?.judgement) return undefined;
+  const { text, whose, silentMs, timeoutMs, expired } = worst.judgement;
+  if (whose === 'client' && !worst.main?.isOwnTimeout)
     return { says: text, variant: 'frozen', knobs: { silenceMs: Math.min(silentMs ?? 20_000, 60_000) } };
   const knobs = {
     ...(timeoutMs !== undefined && { sessionTimeoutMs: Math.min(Math.max(timeoutMs, 4000), 40_000) }),

@@ -115,7 +115,7 @@ export interface OwnSession {
 }
 
 /** `reasonLabels` says what each means. */
-export type FailureReason = 'silent' | 'hungUp' | 'refused' | 'unreachable' | 'unresolved' | 'unknown';
+export type FailureReason = 'silent' | 'ownTimeout' | 'hungUp' | 'refused' | 'unreachable' | 'unresolved' | 'unknown';
 
 /** What a message's wording shows. */
 export interface MessageTraits {
@@ -146,6 +146,10 @@ export interface MessageTraits {
     | 'serverExpired';
   /** What got no answer, if the client wasn't simply waiting for any sign of the server. */
   awaited?: 'heartbeat' | 'request';
+  /** For a connection, whether it is the first of a client object or a later one. Only Curator says. */
+  madeBy?: 'newClient' | 'sameClient';
+  /** A timeout that the program can configure, in a line that needn't say how long it was. */
+  isClientTimer?: true;
   /** The library also logs this when the program closes its session. */
   isAlsoOnClose?: true;
   /** How late the process noticed a timeout; 0 if only a running process can log this. */
@@ -161,12 +165,18 @@ export interface LogMessage extends LogLines, MessageTraits {
   why: FailureReason;
   /** Whether the line alone shows that it is about ZooKeeper. */
   isCertain: boolean;
+  /** A line without a timestamp has the previous line's time. */
+  hasOwnTime: boolean;
+  /** Nothing in the log shows that the client waited long enough for an answer. */
+  mayBeOwnTimeout?: true;
   /** The kind of host that Java marked as `<unresolved>`, which it does since version 14. */
   unresolvedHost: 'name' | 'needsNoDns' | undefined;
   /** How long the server had been silent, by the client's own count. */
   silentMs: number | undefined;
   /** How long Curator had been SUSPENDED. That begins only when the client notices a silence. */
   suspendedMs: number | undefined;
+  /** The timeout that ran out, if the line gives one other than the session's. */
+  limitMs: number | undefined;
   pausedMs: number;
   session: string | undefined;
   timeoutMs: number | undefined;
@@ -179,17 +189,30 @@ export interface LostConnection extends Omit<LogMessage, 'session'> {
   /** Whether the client had a connection, or was trying to get one. */
   phase: 'connected' | 'connecting';
   session: OwnSession | undefined;
+  /** The session's id, if the log had named it by then. */
+  sessionId: string | undefined;
+  /** Whether the failure's own line has that id. */
+  namesSession: boolean;
+  /** Whether it hasn't, and the log may have several clients. */
+  mayBeOfOther: boolean;
   /** Whether the log shows the connection being established. */
   wasConnected: boolean;
   /** The reasons that later lines give for failing to connect, up to `lastMs`. */
   retries: Set<FailureReason>;
   /** Whether one of those lines is certainly about an attempt, and not about a new connection that broke. */
   hasFailedAttempt?: boolean;
+  /** Whether the first of those lines came as soon as a client tries again. */
+  failedAgainSoon?: boolean;
   /** The failures stopped for a while, without a line about a reconnection. */
   wentQuiet?: true;
-  /** When it was connected again, and with which session. */
+  /** When it was connected again, and with which session. A connection without an id is taken for the same one. */
   backMs?: number;
   backWith?: OwnSession;
+  backBy?: MessageTraits['madeBy'];
+  /** The proof that the session survived: a later line that only a connected client logs, with the same id. */
+  resumed?: { id: string; atMs: number };
+  /** When the client closed the session, if no line shows it reconnecting before that. */
+  closedMs?: number;
   /** How it learned that the session had expired meanwhile. */
   expiry?: Expiry;
 }
@@ -262,16 +285,21 @@ export interface LossDiagnosis {
   /** A few sentences: what happened, and how the log shows it. */
   text: string;
   /**
-   *   client     the client's own process was paused, or most likely was
+   *   client     the client's own process was paused, or most likely was, or its own timeout was too short
    *   ensemble   the process was running; the servers or the network were silent, down, or closed the connection
    *   unknown    the log doesn't show which
    */
   whose: 'client' | 'ensemble' | 'unknown';
   /** Whether a session was lost, and not only a connection. */
   expired: boolean;
+  /** Set if a later line proves that the session outlived this failure. Without it or `expired`, the log can't tell. */
+  survived?: true;
   atMs?: number;
   silentMs?: number;
   timeoutMs?: number;
 }
 
-export type LossCause = Pick<LossDiagnosis, 'text' | 'whose'>;
+export interface LossCause extends Pick<LossDiagnosis, 'text' | 'whose'> {
+  /** The client is at fault, but it wasn't paused. */
+  isOwnTimeout?: true;
+}

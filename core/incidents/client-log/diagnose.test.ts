@@ -91,8 +91,8 @@ java.net.UnknownHostException: zk-1: Name or service not known`,
   ],
   [
     'Netty loses its channel',
-    'ensemble',
-    ['The server closed the connection'],
+    'unknown',
+    ['The server closed the connection', 'a pause in your own process'],
     `02:11:04.123 [main-SendThread(zk1:2181)] INFO  o.a.z.ClientCnxn - Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 30000
 02:12:04.123 [main-SendThread(zk1:2181)] WARN  o.a.z.ClientCnxn - Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.
 org.apache.zookeeper.ClientCnxn$EndOfStreamException: channel for sessionid 0x1000 is lost`,
@@ -190,7 +190,7 @@ java.io.IOException: Connection reset by peer
   [
     'suspended and back',
     'unknown',
-    ['was lost.', 'survived', '2.1 s after'],
+    ['was lost.', 'unless a line with LOST is missing', '2.1 s after'],
     `02:10:00.000 INFO ConnectionStateManager - State change: CONNECTED
 02:11:00.000 INFO ConnectionStateManager - State change: SUSPENDED
 02:11:02.100 INFO ConnectionStateManager - State change: RECONNECTED`,
@@ -282,7 +282,7 @@ const c: Row[] = [
   ],
   [
     'Mesos: the server goes away',
-    'ensemble',
+    'unknown',
     ['The server closed the connection'],
     `2014-04-05 06:40:15,000:4625(0x7f84f1ffb700):ZOO_ERROR@handle_socket_error_msg@1721: Socket [127.0.0.1:2181] zk retcode=-4, errno=112(Host is down): failed while receiving a server response
 I0405 06:40:15.001369  4645 group.cpp:418] Lost connection to ZooKeeper, attempting to reconnect ...`,
@@ -345,7 +345,7 @@ const others: Row[] = [
   [
     'another session, though nobody says that the first one expired',
     'ensemble',
-    ['refused', 'Another session was established, 30 s after'],
+    ['refused', 'another session id, 30 s after the failure: 0x7d0 instead of 0x3e8'],
     `2026/12/17 02:10:00 authenticated: id=1000, timeout=10000
 2026/12/17 02:11:00 recv loop terminated: EOF
 2026/12/17 02:11:01 failed to connect to 10.0.0.1:2181: dial tcp 10.0.0.1:2181: connect: connection refused
@@ -374,8 +374,8 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
   ],
   [
     'Kafka doesn’t get a connection',
-    'ensemble',
-    ['trying to connect'],
+    'unknown',
+    ['trying to connect', 'its own timeout may also be too short'],
     `[2026-12-22 14:14:51,140] ERROR Fatal error during KafkaServer startup. Prepare to shutdown (kafka.server.KafkaServer)
 kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING`,
   ],
@@ -877,7 +877,7 @@ describe('a clean shutdown', () => {
 
   test('of one session excuses no other', () => {
     const log = lines(start, client('10:00,000', 'Session: 0x2000 closed'), hangUp('10:00,100'));
-    expect(verdict(log)?.whose).toBe('ensemble');
+    expect(verdict(log)?.text).toMatch(/^The server closed the connection/);
   });
 });
 

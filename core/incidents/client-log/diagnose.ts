@@ -6,6 +6,7 @@ import type {
   LogFinding,
   LogFile,
   LogLines,
+  LossCause,
   LossDiagnosis,
   LostConnection,
   ReadOptions,
@@ -14,7 +15,8 @@ import type {
 import { leastTimeoutMs, shortTimeoutAdvice } from './explain-silence.ts';
 import { explainExpiry } from './explain-expiry.ts';
 import { meanings } from './explain-finding.ts';
-import { describePause, explainLoss, mayBeShutdown, reasonLabels } from './explain-loss.ts';
+import { describePause, explainLoss, reasonLabels } from './explain-loss.ts';
+import { mayBeShutdown } from './explain-outcome.ts';
 import { mergeFindings, mergeLines } from './findings.ts';
 import { firstSentence } from './format.ts';
 import { readClientLogs } from './read-client-logs.ts';
@@ -33,7 +35,7 @@ export interface DiagnosedClient extends Pick<ClientLog, 'name' | 'title' | 'isR
 }
 
 /** The diagnosis of one problem. */
-interface Account extends LossDiagnosis {
+interface Account extends LossDiagnosis, LossCause {
   /** The lines that it starts from. */
   source: LogLines & { kind: string };
   /** For choosing between logs: how long it lasted, as far as known. Negative if it may be harmless. */
@@ -60,11 +62,19 @@ function diagnose(log: ClientLog): DiagnosedClient {
   const main =
     accounts.find((account) => account && account.weightMs >= 0) ?? accounts[0] ?? accountOfFinding(findings[0]);
   if (!main) return client;
-  const { source, whose, expired, atMs, silentMs, timeoutMs } = main;
+  const { source, whose, expired, survived, atMs, silentMs, timeoutMs } = main;
   const asides = serious.filter(({ kind }) => kind !== source.kind).slice(0, mostAsides);
   const also = asides.map((finding) => ` Also in this log: ${meanings[finding.kind].says(finding)}`).join('');
   const text = `${main.text}${shortTimeoutAdvice(main)}${source.time === undefined ? '' : ` Logged at ${source.time}.`}${also}`;
-  const judgement = { text, whose, expired, atMs: Number.isNaN(atMs) ? undefined : atMs, silentMs, timeoutMs };
+  const judgement = {
+    text,
+    whose,
+    expired,
+    survived,
+    atMs: Number.isNaN(atMs) ? undefined : atMs,
+    silentMs,
+    timeoutMs,
+  };
   return { ...client, judgement, main, lines: isRecognised ? linesOf(log, serious) : [] };
 }
 
@@ -93,7 +103,8 @@ export function accountOfLosses(log: ClientLog): Account | undefined {
   const facts = { expired: loss.expiry !== undefined, silentMs: loss.silentMs, timeoutMs: loss.session?.timeoutMs };
   const named = accountOfFinding(findingBehind(loss, log));
   if (named) return { ...named, ...facts, expired: named.expired || facts.expired };
-  return { ...facts, ...explainLoss(loss, log), atMs: loss.atMs, source: loss, weightMs: goneMs(loss) };
+  const survived = loss.resumed && !loss.mayBeOfOther ? true : undefined;
+  return { ...facts, ...explainLoss(loss, log), survived, atMs: loss.atMs, source: loss, weightMs: goneMs(loss) };
 }
 
 /** Only as long as the lines show: a client that never came back may have exited. */
@@ -131,7 +142,9 @@ function accountOfFinding(source: LogFinding | undefined): Account | undefined {
   const { says, effect } = meanings[source.kind];
   const expired = source.kind === 'xidOverflow';
   const whose = expired || effect === 'minor' ? 'unknown' : 'ensemble';
-  return { text: says(source), whose, expired, atMs: source.lastMs, source, weightMs: effect === 'minor' ? -1 : 0 };
+  const cause: Omit<LossCause, 'text'> =
+    source.kind === 'waitedTooLittle' ? { whose: 'client', isOwnTimeout: true } : { whose };
+  return { ...cause, text: says(source), expired, atMs: source.lastMs, source, weightMs: effect === 'minor' ? -1 : 0 };
 }
 
 /** A long pause is an answer by itself, whatever the program uses for its locks. */

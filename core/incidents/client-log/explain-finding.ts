@@ -117,6 +117,10 @@ const table = {
     effect: 'closes',
     says: () => 'The server was up but not serving requests: it had no quorum, or was starting or stopping.',
   },
+  waitedTooLittle: {
+    says: ({ amount }) =>
+      `The client’s own timeout of ${amount} ms ran out before a server could answer. Check its unit: the library takes milliseconds.`,
+  },
   gaveUpWaiting: { says: ({ text }) => `The program gave up waiting for a connection to ZooKeeper: “${text}”.` },
   foreignClient: {
     says: ({ amount }) => `The server’s client port received ${describeBytes(amount)}, and it closed that connection.`,

@@ -1,21 +1,23 @@
 /** Explains one lost connection in a client's log. Where the log doesn't decide, it lists possible causes. */
 import { formatPreciseDuration } from './format.ts';
 import { formatList } from '../../text/sentence.ts';
-import type {
-  ClientLog,
-  Expiry,
-  FailureReason,
-  LogLines,
-  LogMessage,
-  LossCause,
-  LostConnection,
-} from './client-log.ts';
-import { cannotTell, explainMeasuredSilence, explainSilence, linesBefore, pauseCauses } from './explain-silence.ts';
-import { retryWithinMs } from './same-outage.ts';
+import type { ClientLog, Expiry, FailureReason, LogMessage, LossCause, LostConnection } from './client-log.ts';
+import { describeOutcome, isOutcomeOpen, mayBeShutdown } from './explain-outcome.ts';
+import {
+  cannotTell,
+  explainLateTimeout,
+  explainMeasuredSilence,
+  explainSilence,
+  linesBefore,
+  mayBeTooShort,
+  pauseCauses,
+} from './explain-silence.ts';
+import { longestRetryMs, retryWithinMs } from './same-outage.ts';
 
 export const reasonLabels: Readonly<Record<FailureReason, string>> = {
   refused: 'connection refused',
   silent: 'no answer in time',
+  ownTimeout: 'the client’s own timeout was too short',
   hungUp: 'connection dropped',
   unreachable: 'no route to the server',
   unresolved: 'host name not resolved',
@@ -23,30 +25,27 @@ export const reasonLabels: Readonly<Record<FailureReason, string>> = {
 };
 
 export function explainLoss(loss: LostConnection, log: ClientLog): LossCause {
-  const { whose, text } = causeOf(loss, log);
-  return { whose, text: `${text}${describeRetries(loss, log)}${describeOutcome(loss, log)}${describeOthers(log)}` };
-}
-
-/** Whether the program may simply have closed its session. */
-export function mayBeShutdown(loss: LostConnection): boolean {
-  const isQuiet = loss.phase === 'connected' && loss.why !== 'silent' && loss.retries.size === 0 && !loss.expiry;
-  const isResumed = loss.wasConnected && loss.backWith === loss.session;
-  return loss.isAlsoOnClose === true && isQuiet && !isResumed;
+  // Failures that begin much later may be those of another outage, if lines are missing.
+  const cause = causeOf(loss.failedAgainSoon ? loss : { ...loss, retries: new Set() }, log);
+  const rest = `${describeRetries(loss, log)}${describeOutcome(loss, log)}${describeOthers(log)}`;
+  return { ...cause, text: `${cause.text}${rest}` };
 }
 
 function causeOf(loss: LostConnection, log: ClientLog): LossCause {
   const pause = pauseAt(loss, log.pauses);
   if (pause) return { whose: 'client', text: describePause(pause) };
-  if (loss.phase !== 'connected') return explainAttempt(loss, log);
+  // A client that can't wait for any server fails whether or not one of them is down.
+  if (loss.why === 'ownTimeout' || (loss.phase !== 'connected' && loss.retries.has('ownTimeout'))) return ownTimeout;
+  if (loss.phase !== 'connected') return explainLateTimeout(loss) ?? explainAttempt(loss, log);
   if (loss.silentMs !== undefined) return explainMeasuredSilence(loss, loss.silentMs, log);
   if (loss.why === 'silent') return explainSilence(loss, log);
   if (loss.expiry) return explainLostSession(loss, loss.expiry, log);
   if (mayBeShutdown(loss))
     return { whose: 'unknown', text: 'The connection ended, as it also does when a program closes its session.' };
-  if (loss.why === 'hungUp') return { whose: 'ensemble', text: explainHangUp(loss) };
+  if (loss.why === 'hungUp') return explainHangUp(loss, log);
   // Libraries throw or log the same if they never had a connection.
   const orNever = loss.wasConnected || loss.session?.id ? '' : ', or never established';
-  const alive = loss.backWith ? '' : ' The session may still be alive.';
+  const alive = isOutcomeOpen(loss, log) ? ' The session may still be alive.' : '';
   return {
     whose: 'unknown',
     text: `The connection to ZooKeeper was lost${orNever}.${alive} These lines don’t say why.`,
@@ -68,45 +67,6 @@ function describeOthers({ losses }: ClientLog): string {
   return ` The log shows failures at ${length} separate times, and the client may have been connected in between.`;
 }
 
-function describeOpenEnd({ retries, wentQuiet }: LostConnection, { showsConnections }: ClientLog): string {
-  if (retries.size === 0 || wentQuiet) return '';
-  return showsConnections
-    ? ' The log doesn’t show this client connecting again.'
-    : ' It may have connected after that: most libraries log a success only at the level INFO.';
-}
-
-function describeOutcome(loss: LostConnection, log: ClientLog): string {
-  const { atMs, session, backMs, backWith, expiry, text } = loss;
-  const endMs = expiry?.atMs ?? backMs ?? NaN;
-  const later = endMs > atMs ? `, ${formatPreciseDuration(endMs - atMs)} after the failure` : '';
-  if (expiry?.injections) return describeInjections(expiry.injections);
-  if (expiry?.by === 'client')
-    return ` After ${describeWait(loss, expiry)}, the client gave up its session by its own clock.`;
-  if (expiry) return expiry.text === text ? '' : ` The client learned that the session had expired${later}.`;
-  if (!backWith) return describeOpenEnd(loss, log);
-  if (mayBeShutdown(loss)) return '';
-  if (backWith === session) return ` The session survived: the client reconnected in time${later}.`;
-  return ` ${session ? 'Another' : 'A'} session was established${later}.`;
-}
-
-/** Curator becomes SUSPENDED within this time after the client library reports a failure. */
-const suspendsWithinMs = 1000;
-
-/** The Java client counts from the server's last message, and Curator only from when the connection was given up. */
-function describeWait(loss: LostConnection, { atMs, silentMs, suspendedMs }: Expiry): string {
-  if (silentMs !== undefined) return `${formatPreciseDuration(silentMs)} without contact`;
-  if (suspendedMs === undefined) return 'being suspended for too long';
-  const suspended = `being suspended for ${formatPreciseDuration(suspendedMs)}`;
-  const isOtherFailure = loss.phase !== 'connected' || Math.abs(atMs - suspendedMs - loss.atMs) > suspendsWithinMs;
-  if (loss.silentMs === undefined || isOtherFailure) return suspended;
-  return `${suspended}, which makes ${formatPreciseDuration(loss.silentMs + suspendedMs)} without contact`;
-}
-
-function describeInjections({ count, atMs, lastMs }: LogLines): string {
-  const span = lastMs > atMs ? ` in ${formatPreciseDuration(lastMs - atMs)}` : '';
-  return ` Curator injected a session expiry ${count} times${span}, but the log doesn’t show it reaching LOST. It may be stuck in SUSPENDED, without telling your program that the session is gone.`;
-}
-
 export function describePause({ pausedMs, text }: LogMessage): string {
   return `Your own process was paused for ${formatPreciseDuration(pausedMs)}. From its log: “${text}”.`;
 }
@@ -123,12 +83,19 @@ function pauseAt(loss: LostConnection, pauses: readonly LogMessage[]): LogMessag
   });
 }
 
+const ownTimeout: LossCause = {
+  whose: 'client',
+  isOwnTimeout: true,
+  text: 'The client’s own timeout ran out before a server could answer. That says nothing about the servers or the network. Check the unit of your session timeout and connection timeout: a bare number means nanoseconds in Go, milliseconds in Java and C, and seconds in kazoo.',
+};
+
 const turnedAwayCauses =
   'Possible causes include a server that is starting or has no quorum, its connection limit, a port that expects TLS, rejected credentials, a proxy with no server behind it, and a server that has lost its data and refuses its old clients until they are restarted. The server’s log should say which.';
 
 const noAnswer = 'The client was trying to connect, and a server didn’t answer in time.';
 
 const attemptTexts: Readonly<Record<FailureReason, string>> = {
+  ownTimeout: ownTimeout.text,
   refused:
     'The connection was refused: nothing was listening at that address. Possible causes include a server that is down or still starting, and a wrong address or port.',
   unreachable:
@@ -153,6 +120,7 @@ function explainAttempt(loss: LostConnection, log: ClientLog): LossCause {
     const text = `The client was trying to connect, and waited ${formatPreciseDuration(silentMs)}, longer than it should. Possible causes include a slow name lookup and a pause in your own process.`;
     return { whose: 'unknown', text };
   }
+  if (loss.mayBeOwnTimeout) return { whose: 'unknown', text: `${attemptTexts.silent} ${mayBeTooShort}` };
   if (why === 'silent' && backWith) {
     const text = `${noAnswer} Possible causes include a slow name lookup, and a server that was unreachable or overloaded.`;
     return { whose: 'ensemble', text };
@@ -164,22 +132,29 @@ function explainAttempt(loss: LostConnection, log: ClientLog): LossCause {
 const closed = 'The server closed the connection, or the network cut it.';
 const down = 'The connection dropped and new ones were refused, which suggests that a server was down.';
 
-function explainHangUp({ retries, backWith }: LostConnection): string {
-  if (!backWith && [...retries].at(-1) === 'hungUp') return `${closed} ${turnedAwayCauses}`;
-  if (retries.has('refused')) return down;
-  if (retries.size > 0) return closed;
-  const pause = backWith ? '' : ', a pause in your own process that cost the session';
-  return `${closed} Possible causes include a restart, an election, a request larger than jute.maxbuffer or too new for the server, a server that requires authentication${pause}, and a proxy. The server’s log should say which.`;
+function explainHangUp({ retries, backWith, resumed, atMs, session }: LostConnection, log: ClientLog): LossCause {
+  const isTurnedAway = !backWith && [...retries].at(-1) === 'hungUp';
+  if (isTurnedAway) return { whose: 'ensemble', text: `${closed} ${turnedAwayCauses}` };
+  if (retries.size > 0) return { whose: 'ensemble', text: retries.has('refused') ? down : closed };
+  // A server also closes the connection of a client that was paused until its session expired.
+  const mayBePause = !resumed && linesBefore(atMs, session?.timeoutMs ?? 10_000, log) !== 'ran';
+  const pause = mayBePause ? ', a pause in your own process that cost the session' : '';
+  return {
+    whose: mayBePause ? 'unknown' : 'ensemble',
+    text: `${closed} Possible causes include a restart, an election, a request larger than jute.maxbuffer or too new for the server, a server that requires authentication${pause}, and a proxy. The server’s log should say which.`,
+  };
 }
 
 function explainLostSession(loss: LostConnection, expiry: Expiry, log: ClientLog): LossCause {
   if (loss.text === expiry.text) return { whose: 'unknown', text: 'The session is gone. These lines don’t say why.' };
   // A running client notices a silence a third of the timeout before the expiry. The shortest usual timeout is 4 s.
-  const isSudden = expiry.by === 'server' && expiry.atMs - loss.atMs <= (loss.session?.timeoutMs ?? 4500) / 3;
+  const isSoon = expiry.atMs - loss.atMs <= (loss.session?.timeoutMs ?? 4500) / 3;
+  const isSudden = isSoon && expiry.by === 'server';
   if (loss.retries.has('refused')) return { whose: isSudden ? 'unknown' : 'ensemble', text: down };
   if (isSudden) return explainSuddenExpiry(loss, log);
   const text = loss.why === 'hungUp' ? closed : 'The connection was lost.';
-  const wasOutage = loss.retries.size > 0 || (expiry.by === 'client' && loss.why === 'hungUp');
+  const hasSearched = expiry.by === 'client' && !isSoon && !(expiry.atMs - loss.atMs > longestRetryMs);
+  const wasOutage = loss.retries.size > 0 || (hasSearched && loss.why === 'hungUp');
   return wasOutage ? { whose: 'ensemble', text } : { whose: 'unknown', text: `${text} ${cannotTell}` };
 }
 

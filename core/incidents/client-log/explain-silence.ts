@@ -12,6 +12,7 @@ import type { ClientLog, LossCause, LostConnection } from './client-log.ts';
 export const pauseCauses = 'Typical causes are a garbage collection, swapping, a VM migration or a debugger.';
 export const cannotTell =
   'These lines don’t show which side went silent: the server, the network, or your own process in a pause such as a garbage collection.';
+export const mayBeTooShort = 'These lines don’t show how long it waited, so its own timeout may also be too short.';
 const youWerePaused = 'Your own process was paused and noticed the timeout late.';
 const serverWasSilent = 'the server or the network was silent';
 
@@ -116,15 +117,20 @@ function withoutTimeout({ atMs, expiry }: LostConnection, silentMs: number, log:
   return { whose: 'client', text: `${likely}. ${pauseCauses} ${unless}` };
 }
 
+/** For the C client, which logs how late it noticed a timeout. @returns undefined if it was on time, or doesn't say. */
+export function explainLateTimeout({ lateMs = 0, session }: LostConnection): LossCause | undefined {
+  if (lateMs <= toleratedMs(twoThirds(session?.timeoutMs ?? 0))) return undefined;
+  return { whose: 'client', text: `${youWerePaused} It was ${formatMs(lateMs)} late. ${pauseCauses}` };
+}
+
 /** For libraries that don't log how long the server was silent. */
 export function explainSilence(loss: LostConnection, log: ClientLog): LossCause {
   const { lateMs, atMs, session } = loss;
   const heard = describeWait(loss);
-  if (lateMs !== undefined && lateMs > toleratedMs(twoThirds(session?.timeoutMs ?? 0))) {
-    const text = `${youWerePaused} ${heard} That was ${formatMs(lateMs)} late. ${pauseCauses}`;
-    return { whose: 'client', text };
-  }
+  const late = explainLateTimeout(loss);
+  if (late) return late;
   if (loss.awaited === 'request') return { whose: 'unknown', text: `${heard} ${slowRequest}` };
+  if (loss.mayBeOwnTimeout) return { whose: 'unknown', text: `${heard} ${mayBeTooShort}` };
   if (lateMs !== undefined)
     return { whose: 'ensemble', text: `${heard} Your own process was on time: ${serverWasSilent}.` };
   if (loss.retries.size > 0) return { whose: 'ensemble', text: heard };

@@ -7,6 +7,7 @@
 import type { LogFinding, LogLines } from './client-log.ts';
 import type { FindingKind } from './explain-finding.ts';
 import { quoted } from './messages.ts';
+import { isTinyTimeout } from './own-timeouts.ts';
 
 interface FindingPattern {
   kind: FindingKind;
@@ -39,7 +40,11 @@ const patterns: readonly FindingPattern[] = [
     regex: /SaslException|state: AUTH_FAILED|Authentication scheme \S+ failed|SASL authentication failed/,
     isGeneric: true,
   },
-  { kind: 'gaveUpWaiting', regex: /Unable to connect to zookeeper server.{0,500}? with(?:in)? timeout/ },
+  {
+    kind: 'gaveUpWaiting',
+    regex: /Unable to connect to zookeeper server.{0,500}? with(?:in)? timeout(?:(?::| of) (?<amount>\d+))?/,
+  },
+  { kind: 'gaveUpWaiting', regex: /Failed connecting to Zookeeper within the connection retry policy/ },
   { kind: 'loginSkipped', regex: /Will continue connection to Zoo[Kk]eeper server without SASL/ },
   { kind: 'tlsOnOneSide', regex: /NotSslRecordException|WRONG_VERSION_NUMBER/, isGeneric: true },
   { kind: 'tlsFailed', regex: /Unsuccessful handshake with session 0x/ },
@@ -61,7 +66,7 @@ const patterns: readonly FindingPattern[] = [
 
 /** Every pattern contains one of these and most lines contain none, so this is a fast pre-filter. */
 export const mayBeFinding =
-  /overflow|zxid|Unimplemented|Refusing|Too many|not running|serving|uthenticat|Sasl|SASL|Auth|AUTH|SSL|Ssl|handshake|Len error|Packet len|max buffer|fsync|pause in|No space|Unable to|No snapshot|election|the leader|sock still|Notification time|broken for/;
+  /overflow|zxid|Unimplemented|Refusing|Too many|not running|serving|uthenticat|Sasl|SASL|Auth|AUTH|SSL|Ssl|handshake|Len error|Packet len|max buffer|fsync|pause in|No space|Unable to|retry policy|No snapshot|election|the leader|sock still|Notification time|broken for/;
 
 /** The loggers and threads of ZooKeeper's servers and client libraries, and the line in which a client gives up. */
 const ownRecord =
@@ -77,10 +82,21 @@ export function findingIn(text: string, head: string, lineOf: (text: string) => 
     if (!match || (isGeneric && !ownRecord.test(head))) continue;
     const { amount: digits, subject } = match.groups ?? {};
     const amount = Number(digits ?? 0);
-    const actual = isStrayBytes(amount) ? (strayKinds[kind] ?? kind) : kind;
-    return { kind: actual, isMixed: false, amount, subject: subject && quoted(subject), ...lineOf(text) };
+    return {
+      kind: kindBy(digits === undefined ? undefined : amount, kind),
+      isMixed: false,
+      amount,
+      subject: subject && quoted(subject),
+      ...lineOf(text),
+    };
   }
   return undefined;
+}
+
+/** The same words mean something else if the amount is absurd. */
+function kindBy(amount: number | undefined, kind: FindingKind): FindingKind {
+  if (kind === 'gaveUpWaiting' && isTinyTimeout(amount)) return 'waitedTooLittle';
+  return isStrayBytes(amount ?? 0) ? (strayKinds[kind] ?? kind) : kind;
 }
 
 const strayKinds: Partial<Record<FindingKind, FindingKind>> = {

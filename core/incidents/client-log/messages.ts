@@ -109,14 +109,16 @@ const patterns: readonly MessagePattern[] = [
   { kind: 'expired', regex: /Session expired event received/ },
   { kind: 'failed', regex: /State change: SUSPENDED/ },
   { kind: 'expired', regex: /State change: LOST/ },
-  { kind: 'connected', regex: /State change: (?:RE)?CONNECTED/, isGeneric: true },
+  { kind: 'connected', regex: /State change: CONNECTED/, madeBy: 'newClient', isGeneric: true },
+  { kind: 'connected', regex: /State change: RECONNECTED/, madeBy: 'sameClient', isGeneric: true },
   {
     kind: 'failed',
     why: 'silent',
     regex:
-      /Connection attempt unsuccessful after|Connection timed out for connection string|Timed out waiting (?:for connection while in state|to connect to ZooKeeper)|KazooTimeoutError: Connection time-out|zk: (?:could not connect to a server|no server)/,
+      /Connection attempt unsuccessful after|Connection timed out for connection string(?:.{0,500}? and timeout \((?<limitMs>\d+)\))?|Timed out waiting (?:for connection while in state|to connect to ZooKeeper)|KazooTimeoutError: Connection time-out/,
     isAttempt: true,
     isSecondhand: true,
+    isClientTimer: true,
   },
   { kind: 'znodeCreated', regex: /setNode with (?:id|oldPath).*new(?:Value|Path): (?<path>\/\S+)/ },
   // kazoo.
@@ -133,6 +135,7 @@ const patterns: readonly MessagePattern[] = [
     kind: 'failed',
     regex: /Connection time-out: socket time-out|kazoo.*Connection time-out/,
     why: 'silent',
+    isClientTimer: true,
     isAttempt: true,
   },
   { kind: 'failed', regex: /Zookeeper connection lost/ },
@@ -145,7 +148,12 @@ const patterns: readonly MessagePattern[] = [
   { kind: 'active', regex: /negotiated session timeout: (?<timeoutMs>\d+)/ },
   { kind: 'znodeCreated', regex: /Received response\(xid=\d+\): u?'(?<path>\/[^']+)'/ },
   // The C client, and what is built on it.
-  { kind: 'failed', regex: /connection to \S+ timed out \(exceeded timeout by (?<lateMs>\d+)ms\)/, why: 'silent' },
+  {
+    kind: 'failed',
+    regex: /connection to \S+ timed out \(exceeded timeout by (?<lateMs>\d+)ms\)/,
+    why: 'silent',
+    isClientTimer: true,
+  },
   { kind: 'expired', regex: concat(/sessionId=/, id, / has expired/) },
   // It writes "refused" whatever made the attempt fail. Only errno tells why.
   { kind: 'failed', regex: /server refused to accept the client/, isAttempt: true },
@@ -162,6 +170,35 @@ const patterns: readonly MessagePattern[] = [
   { kind: 'failed', regex: /[Rr]ecv loop terminated: .*(?:EOF|use of closed network connection)/, isAlsoOnClose: true },
   { kind: 'failed', regex: /[Rr]ecv loop terminated: / },
   { kind: 'failed', regex: /(?:^\s*|msg"?[=:]")[Aa]uthentication failed: EOF/, isAttempt: true },
+  // A write to a new socket doesn't wait for the server, so its deadline had already passed.
+  {
+    kind: 'failed',
+    why: 'ownTimeout',
+    regex: /(?:^\s*|msg"?[=:]")[Aa]uthentication failed: write tcp \S+ i\/o timeout/,
+    isAttempt: true,
+  },
+  {
+    kind: 'failed',
+    why: 'ownTimeout',
+    regex: /[Aa]uthentication failed: write .*i\/o timeout/,
+    isAttempt: true,
+    isGeneric: true,
+  },
+  {
+    kind: 'failed',
+    regex: /[Aa]uthentication failed: read tcp \S+ i\/o timeout/,
+    isAttempt: true,
+    isClientTimer: true,
+    isGeneric: true,
+  },
+  {
+    kind: 'failed',
+    why: 'silent',
+    regex: /zk: (?:could not connect to a server|no server)/,
+    isAttempt: true,
+    isSecondhand: true,
+    isClientTimer: true,
+  },
   { kind: 'failed', regex: /[Ff]ailed to connect to \S*:2181: dial|[Aa]uthentication failed: zk: /, isAttempt: true },
   {
     kind: 'failed',
@@ -175,8 +212,14 @@ const patterns: readonly MessagePattern[] = [
     kind: 'failed',
     why: 'silent',
     awaited: 'request',
+    regex: /Operation timeout \((?:no response in|deadline of) (?<limitMs>\d+) ms/,
+  },
+  {
+    kind: 'failed',
+    why: 'silent',
+    awaited: 'request',
     regex:
-      /Operation timeout \((?:no response|deadline (?:of \d+ ms )?already expired)|Coordination(?:::Exception| error): Operation timeout|Nothing is received in session timeout/,
+      /Operation timeout \((?:no response|deadline already expired)|Coordination(?:::Exception| error): Operation timeout|Nothing is received in session timeout/,
   },
   { kind: 'failed', regex: /All connection tries failed while connecting to ZooKeeper/, isAttempt: true },
   { kind: 'expired', regex: /ZooKeeper session has expired\. Switching/ },
@@ -308,7 +351,7 @@ const isAboutZooKeeper = (text: string, atMs: number): boolean =>
   namesZooKeeper.test(text) && (!Number.isNaN(atMs) || level.test(text));
 
 /** @param text a line without its timestamp. */
-export function parseMessage(text: string, line: LogLines): LogMessage | undefined {
+export function parseMessage(text: string, line: LogLines, hasOwnTime: boolean): LogMessage | undefined {
   const pattern = patterns.find(({ regex }) => regex.test(text));
   if (!pattern) return undefined;
   const { regex, why = reasonIn(text), isGeneric, usualMs = 0, ...traits } = pattern;
@@ -317,6 +360,7 @@ export function parseMessage(text: string, line: LogLines): LogMessage | undefin
   const [minutes = 0, seconds = 0, ms = 0] = ['pausedMin', 'pausedS', 'pausedMs'].map(number);
   return {
     why,
+    hasOwnTime,
     isCertain: traits.kind !== 'paused' && (!isGeneric || isAboutZooKeeper(text, line.atMs)),
     unresolvedHost: unresolvedHostIn(text),
     // ZooKeeper's servers write ids in hex; Go, Python and ClickHouse in decimal, perhaps as signed numbers.
@@ -325,6 +369,7 @@ export function parseMessage(text: string, line: LogLines): LogMessage | undefin
     silentMs: number('silentMs'),
     suspendedMs: number('suspendedMs'),
     lateMs: number('lateMs'),
+    limitMs: number('limitMs'),
     pausedMs: 60_000 * minutes + 1000 * seconds + ms - (number('usualMs') ?? usualMs),
     address: fields['address'] && quoted(fields['address']),
     path: fields['path'] && quoted(fields['path']),

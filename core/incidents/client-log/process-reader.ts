@@ -91,7 +91,7 @@ export class ProcessReader {
     this.log.isPartial ||= isSkipped;
     if (this.#count <= sampledLines) this.#sample(whole);
     const isFinding = mayBeFinding.test(line) && this.#readFinding(line);
-    const message = mayBeMessage(line) ? this.#messageIn(textOf(line)) : undefined;
+    const message = mayBeMessage(line) ? this.#messageIn(textOf(line), stamp !== undefined) : undefined;
     if (!isFinding && (!message || routineKinds.has(message.kind)))
       this.log.unknownErrors.read(line, whole, this.#head);
     if (!message && !this.#failure && (isSkipped || !mayBeWork.test(line))) return;
@@ -105,8 +105,8 @@ export class ProcessReader {
     else if (!isSkipped) this.#readWork(text);
   }
 
-  #messageIn(text: string): LogMessage | undefined {
-    return parseMessage(text, this.#lineOf(text));
+  #messageIn(text: string, hasOwnTime: boolean): LogMessage | undefined {
+    return parseMessage(text, this.#lineOf(text), hasOwnTime);
   }
 
   #startRecord(whole: string, stamp: Timestamp | undefined): void {

@@ -109,17 +109,22 @@ function readFile({ name, lines, file }: LogFile, options: ReadOptions, offMs: n
 function clientLogOf(names: Names, parts: readonly ProcessLog[], options: ReadOptions): ClientLog {
   const inOrder = parts.toSorted((a, b) => a.span.fromMs - b.span.fromMs);
   const knownBy = inOrder.find((log) => log.knownBy !== 'none')?.knownBy ?? 'none';
-  const { sessions } = readSessions(inOrder.flatMap(({ messages }) => messages));
+  const { sessions } = readSessions(
+    inOrder.flatMap(({ messages }) => messages),
+    hasDates(inOrder),
+  );
   const log = joinParts(names, inOrder, clockCorrection(sessions, knownBy, options) ?? { knownBy, offMs: 0 });
   const clock = options.correctionOf?.(log);
   return clock ? joinParts(names, inOrder, clock) : log;
 }
 
+const hasDates = (logs: readonly ProcessLog[]): boolean => logs.some(({ knownBy }) => knownBy !== 'none');
+
 function joinParts(names: Names, inOrder: readonly ProcessLog[], clock: ClockCorrection): ClientLog {
   const logs = clock.offMs === 0 ? inOrder : inOrder.map((log) => shifted(log, clock.offMs));
   const messages = logs.flatMap((log) => log.messages);
   const findings = logs.flatMap((log) => [...log.findings.values()].flat());
-  const { entries, ...sessions } = readSessions(messages);
+  const { entries, ...sessions } = readSessions(messages, hasDates(logs));
   return {
     ...sessions,
     ...names,

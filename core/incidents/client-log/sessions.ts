@@ -4,13 +4,15 @@
  */
 import type { ClientLog, Expiry, LogEntry, LogMessage, LostConnection, OwnSession } from './client-log.ts';
 import { mergeLines } from './findings.ts';
+import { withOwnTimeouts } from './own-timeouts.ts';
 import { endsRun, extendRun, type FailureRun, isAttempt, longestRetryMs } from './same-outage.ts';
 
 type Sessions = Pick<ClientLog, 'sessions' | 'losses' | 'entries' | 'problems' | 'isShared' | 'showsConnections'>;
 
-export function readSessions(all: readonly LogMessage[]): Sessions {
-  const messages = withoutEchoes(withoutShutdowns(all));
-  const reader = new SessionReader(messages);
+/** @param hasDates whether the times put lines from different files in order. */
+export function readSessions(all: readonly LogMessage[], hasDates: boolean): Sessions {
+  const messages = withOwnTimeouts(withoutEchoes(withoutShutdowns(all)));
+  const reader = new SessionReader(messages, hasDates);
   for (const message of messages) reader.read(message);
   const expiry = reader.found.losses.findLast((loss) => loss.expiry)?.expiry;
   const injections = pendingInjections(messages);
@@ -36,6 +38,8 @@ function pendingInjections(messages: readonly LogMessage[]): LogMessage[] {
 const shutdownMs = 10_000;
 /** Lines this close together may describe the same event. */
 const sameEventMs = 1000;
+/** Linux gives up on a new connection after 127 s. */
+const longestAttemptMs = 180_000;
 /** How late a running client notices a timeout. */
 const timerSlackMs = 60;
 
@@ -82,16 +86,23 @@ class SessionReader {
   readonly #connected = new Set<OwnSession | undefined>();
   /** The loss that each session has yet to recover from. */
   readonly #ongoing = new Map<OwnSession | undefined, LostConnection>();
+  /** The losses whose client closed its session, until the next connection. */
+  readonly #abandoned = new Set<LostConnection>();
+  /** By session id, the losses that no line has yet proved it to have survived. */
+  readonly #unproven = new Map<string, Set<LostConnection>>();
+  readonly #hasDates: boolean;
   readonly #runs = new Map<LostConnection, FailureRun>();
   readonly #lastNamedMs: ReadonlyMap<string | undefined, number>;
   /** Since 3.9.3, the Java client logs "session timed out" only when it gives up its session. */
   readonly #isSince393: boolean;
   #latest: OwnSession | undefined;
   #isConnecting = false;
+  #attemptMs = NaN;
   /** How many handles the log shows being created, and not yet getting a session. */
   #newHandles = 0;
 
-  constructor(messages: readonly LogMessage[]) {
+  constructor(messages: readonly LogMessage[], hasDates: boolean) {
+    this.#hasDates = hasDates;
     this.found.showsConnections = messages.some(({ kind, isSecondhand }) => kind === 'connected' && !isSecondhand);
     this.#lastNamedMs = new Map(messages.map(({ session, atMs }) => [session, atMs]));
     this.#isSince393 = messages.some(({ text }) => /Client connection timed out|or SessionTimeoutException/.test(text));
@@ -100,8 +111,11 @@ class SessionReader {
   read(message: LogMessage): void {
     const { kind } = message;
     if (kind === 'failed' || kind === 'timedOut' || kind === 'expired') this.#endQuietOutages(message);
+    if (kind === 'connected' || kind === 'active' || kind === 'znodeCreated') this.#proveSurvival(message);
     if (kind === 'clientCreated') this.#newHandles++;
-    if (kind === 'clientCreated' || kind === 'connecting') this.#isConnecting = true;
+    // The line about the attempt's success is missing.
+    if (message.atMs - (message.silentMs ?? 0) - this.#attemptMs > longestAttemptMs) this.#isConnecting = false;
+    if (kind === 'clientCreated' || kind === 'connecting') this.#attempt(message);
     else if (kind === 'connected') this.#connect(message);
     else if (kind === 'active') this.#confirm(message);
     else if (kind === 'failed') this.#fail(message);
@@ -150,28 +164,90 @@ class SessionReader {
     return this.#latest;
   }
 
+  #attempt({ lastMs }: LogMessage): void {
+    this.#isConnecting = true;
+    this.#attemptMs = lastMs;
+  }
+
+  /** Files may overlap or lack dates, and lines may be in reverse order, so a line further down needn't be later. */
+  #isAfter({ atMs, file }: LogMessage, loss: LostConnection): boolean {
+    return file === loss.file ? !(atMs < loss.atMs) : this.#hasDates && atMs > loss.atMs;
+  }
+
+  /** @param message a line that only a connected client logs. */
+  #proveSurvival(message: LogMessage): void {
+    const { session: id, atMs } = message;
+    if (id === undefined) return;
+    const losses = this.#unproven.get(id);
+    for (const loss of losses ?? []) {
+      if (!this.#isAfter(message, loss)) continue;
+      losses!.delete(loss);
+      if (loss.expiry?.text.includes('State change: LOST') && !this.found.isShared) this.#retractExpiry(loss);
+      if (loss.expiry) continue;
+      loss.resumed = { id, atMs };
+      // Its own reconnection is missing, so the failure may have been another client's.
+      loss.mayBeOfOther ||= loss.wentQuiet === true && !loss.namesSession;
+    }
+  }
+
+  /** Curator 2 reports LOST when it runs out of retries, although the session may still be alive. */
+  #retractExpiry(loss: LostConnection): void {
+    const report = this.found.problems.findLast(({ kind, text }) => kind === 'expired' && text === loss.expiry!.text);
+    if (report) report.kind = 'failed';
+    delete loss.expiry;
+    delete loss.session!.toMs;
+    loss.session!.end = undefined;
+  }
+
   #connect(message: LogMessage): void {
+    const isResumed = message.session !== undefined && this.#byId.has(message.session);
     const known = this.#sessionOf(message);
     // It connects although no connection was lost, so the program was restarted.
     const isRestart = !known?.id && this.#isConnecting && this.#connected.delete(known);
     const session = !known || known.end || isRestart ? this.#open(message) : known;
-    if (this.#connected.has(session) && message.timeoutMs === undefined) return;
-    session.timeoutMs ??= message.timeoutMs;
-    for (const [lost, loss] of this.#ongoing) {
-      if (lost !== session && lost?.id && !lost.end && this.#lastNamedMs.get(lost.id)! > message.atMs) continue;
-      [loss.backMs, loss.backWith] = [message.atMs, session];
-      this.#ongoing.delete(lost);
+    const isRepeat = this.#connected.has(session) && message.timeoutMs === undefined;
+    for (const loss of [...this.#ongoing.values(), ...this.#abandoned]) {
+      if (isRepeat && loss.session && !(session.fromMs > loss.atMs)) continue;
+      if (isResumed && loss.mayBeOfOther && !loss.expiry && this.#connected.has(session))
+        loss.resumed ??= { id: message.session!, atMs: message.atMs };
+      else if (this.#isOfOtherClient(loss, session, message, isResumed)) continue;
+      this.#endOutage(loss, session, message);
     }
+    if (isRepeat) return;
+    session.timeoutMs ??= message.timeoutMs;
     this.#isConnecting = false;
     this.#connected.add(session);
     this.found.isShared ||= this.#connected.size > 1;
     this.#addEntry(message, 'connected', session);
   }
 
+  /** Whether the lost session and the one that connects were in use at the same time. */
+  #isOfOtherClient(
+    { session: lost }: LostConnection,
+    session: OwnSession,
+    { atMs }: LogMessage,
+    isResumed: boolean,
+  ): boolean {
+    if (lost === session || !lost?.id || lost.end) return false;
+    return isResumed || this.#lastNamedMs.get(lost.id)! > atMs;
+  }
+
+  #endOutage(loss: LostConnection, session: OwnSession, message: LogMessage): void {
+    if (this.#isAfter(message, loss)) {
+      loss.backMs = message.atMs;
+      loss.backWith = session;
+      loss.backBy = message.madeBy;
+    }
+    if (this.#abandoned.delete(loss)) return;
+    for (const [lost, ongoing] of this.#ongoing) if (ongoing === loss) this.#ongoing.delete(lost);
+  }
+
   #confirm(message: LogMessage): void {
     const session = this.#sessionOf(message) ?? this.#open(message);
+    const loss = this.#ongoing.get(session);
     session.timeoutMs ??= message.timeoutMs;
-    if (!this.#isConnecting && !session.end && !this.#ongoing.has(session)) this.#connected.add(session);
+    if (loss?.resumed) this.#endOutage(loss, session, message);
+    else if (!this.#isConnecting && !session.end && !loss) this.#connected.add(session);
   }
 
   #timeOut(message: LogMessage): void {
@@ -180,7 +256,8 @@ class SessionReader {
     if (loss && loss.silentMs === message.silentMs && !this.#isConnecting) return;
     const outlastsAnyAttempt = loss && message.silentMs! > 1.2 * (session?.timeoutMs ?? Infinity);
     const givesUp = message.session !== '0x0' && (this.#isSince393 || outlastsAnyAttempt);
-    if (!loss || !givesUp) this.#fail({ ...message, kind: 'failed', why: 'silent' });
+    const why = message.why === 'ownTimeout' ? message.why : 'silent';
+    if (!loss || !givesUp) this.#fail({ ...message, kind: 'failed', why });
     if (givesUp) this.#expire(message, 'client');
   }
 
@@ -193,6 +270,8 @@ class SessionReader {
     if (session?.end && !isRetry) return;
     const loss = this.#ongoing.get(session) ?? (isRetry ? [...this.#ongoing.values()].at(-1) : undefined);
     if (loss) this.#runs.set(loss, extendRun(this.#runs.get(loss), message));
+    // A wrapper's line without the id may come just before the library's.
+    if (loss && loss.session === session && !(message.atMs - loss.atMs > sameEventMs)) this.#name(loss, session?.id);
     // Netty reports a lost channel after every failed attempt, whatever the reason.
     if (loss && isRetry && /channel for session/.test(message.text))
       return addFailure(loss, { ...message, why: 'unknown' }, true);
@@ -228,19 +307,36 @@ class SessionReader {
     if (loss && message.atMs - loss.atMs <= sameEventMs && !/session\W*(?:id )?0x/i.test(loss.text))
       loss.isAlsoOnClose = true;
     if (session && !session.end) [session.end, session.toMs] = ['closed', message.atMs];
+    if (loss) {
+      if (session) loss.closedMs = message.atMs;
+      this.#abandoned.add(loss);
+    }
     this.#ongoing.delete(session);
     this.#connected.delete(session);
     this.#isConnecting = false;
   }
 
   #lose(message: LogMessage, phase: LostConnection['phase'], session: OwnSession | undefined): LostConnection {
+    // An attempt to connect isn't made by a client that is connected.
+    const hasNewcomer = phase === 'connecting' || (this.#isConnecting && this.#newHandles > 0);
+    const candidates = this.#connected.size + Number(hasNewcomer);
+    const namesSession = message.session !== undefined;
+    const mayBeOfOther = !namesSession && (this.found.isShared || candidates > 1);
     const wasConnected = this.#connected.delete(session);
-    const loss: LostConnection = { ...message, phase, session, wasConnected, retries: new Set() };
+    const facts = { phase, session, sessionId: undefined, namesSession, mayBeOfOther, wasConnected };
+    const loss: LostConnection = { ...message, ...facts, retries: new Set() };
+    if (!session?.end) this.#name(loss, session?.id);
     this.found.losses.push(loss);
     this.#ongoing.set(session, loss);
     this.#runs.set(loss, extendRun(undefined, message));
     if (phase === 'connected') this.#addEntry(message, 'disconnected', session);
     return loss;
+  }
+
+  #name(loss: LostConnection, id: string | undefined): void {
+    if (id === undefined || loss.sessionId !== undefined) return;
+    loss.sessionId = id;
+    this.#unproven.set(id, (this.#unproven.get(id) ?? new Set<LostConnection>()).add(loss));
   }
 
   #addEntry({ atMs, text }: LogMessage, kind: LogEntry['kind'], session: OwnSession | undefined): void {
@@ -255,6 +351,9 @@ function addFailure(loss: LostConnection, message: LogMessage, isRetry: boolean)
   if (message.atMs - loss.atMs > sameEventMs || (isRetry && loss.phase === 'connected')) {
     loss.retries.add(message.why);
     loss.hasFailedAttempt ||= isRetry;
+    // After what may have been a shutdown, a later failure is more likely another client's.
+    const soonMs = loss.isAlsoOnClose || loss.mayBeOfOther ? shutdownMs : longestRetryMs;
+    loss.failedAgainSoon ||= !(message.atMs - loss.atMs > soonMs);
     loss.lastMs = Math.max(loss.lastMs, message.lastMs);
     return;
   }
