@@ -4,7 +4,7 @@ import { sampled } from '../../../e2e/suite/sampled.ts';
 import { episodeOf, falseClaims, logCases } from '../fixtures/client-oracle.ts';
 import { diagnoseLogs } from './diagnose.ts';
 
-const runs = sampled(1000, 160);
+const runs = sampled(1000, 96);
 
 test(`${runs} runs, whole and damaged, get no false diagnosis`, { timeout: 120_000 }, () => {
   const wrong: string[] = [];

@@ -140,11 +140,16 @@ function accountOfExpiries(log: ClientLog): Account | undefined {
 function accountOfFinding(source: LogFinding | undefined): Account | undefined {
   if (!source) return undefined;
   const { says, effect } = meanings[source.kind];
-  const expired = source.kind === 'xidOverflow';
-  const whose = expired || effect === 'minor' ? 'unknown' : 'ensemble';
-  const cause: Omit<LossCause, 'text'> =
-    source.kind === 'waitedTooLittle' ? { whose: 'client', isOwnTimeout: true } : { whose };
-  return { ...cause, text: says(source), expired, atMs: source.lastMs, source, weightMs: effect === 'minor' ? -1 : 0 };
+  const facts = { expired: source.kind === 'xidOverflow', atMs: source.lastMs, weightMs: effect === 'minor' ? -1 : 0 };
+  return { ...facts, ...blameFor(source), text: says(source), source };
+}
+
+function blameFor({ kind, amount }: LogFinding): Omit<LossCause, 'text'> {
+  if (kind === 'waitedTooLittle') return { whose: 'client', isOwnTimeout: true };
+  const isUntimedWait = kind === 'gaveUpWaiting' && amount === 0;
+  return {
+    whose: kind === 'xidOverflow' || isUntimedWait || meanings[kind].effect === 'minor' ? 'unknown' : 'ensemble',
+  };
 }
 
 /** A long pause is an answer by itself, whatever the program uses for its locks. */

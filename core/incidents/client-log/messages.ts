@@ -130,6 +130,14 @@ const patterns: readonly MessagePattern[] = [
     lateMs: 0,
   },
   { kind: 'failed', regex: /[Cc]onnection dropped: socket connection broken/, why: 'hungUp' },
+  // Python's socket timeout has no error string.
+  {
+    kind: 'failed',
+    regex: /Connection dropped: socket connection error: (?:None|timed out)\b/,
+    why: 'silent',
+    isAttempt: true,
+    isClientTimer: true,
+  },
   { kind: 'failed', regex: /Connection dropped: (?:socket |invalid server)|kazoo.*Connection dropped/ },
   {
     kind: 'failed',

@@ -25,6 +25,10 @@ test.each<[string, string[]]>([
   ],
   ['Go’s first read, in the same second', [at('01', reached), at('01', handshake('read'))]],
   ['kazoo, after 3 ms', [at('01,000', connecting), at('01,003', timedOut)]],
+  [
+    'kazoo’s socket',
+    [at('01,222', connecting), at('01,222', 'WARNING Connection dropped: socket connection error: None')],
+  ],
   ['Java, after 10 ms', [at('01,000', javaTimedOut(10))]],
   ['C, which asked for 30 ms', [at('01,000', asked(30)), at('01,020', cTimedOut(0))]],
   [

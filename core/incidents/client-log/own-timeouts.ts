@@ -34,7 +34,8 @@ export function withOwnTimeouts(messages: readonly LogMessage[]): LogMessage[] {
     if (kind !== 'timedOut' && why !== 'silent') return message;
     const hasTinySession =
       session === undefined || session === '0x0' ? areAllTiny : isTinyTimeout(granted.get(session));
-    if (hasTinySession || isTinyTimeout(limitMs) || silentMs <= tinyWaitMs) return { ...message, why: 'ownTimeout' };
+    const isTinySilence = silentMs <= tinyWaitMs && (session === '0x0' || !areAllSensible);
+    if (hasTinySession || isTinyTimeout(limitMs) || isTinySilence) return { ...message, why: 'ownTimeout' };
     if (!isClientTimer || limitMs !== undefined) return message;
     // The C client, which says how late it was, doesn't count from the start of an attempt.
     if (areAllShort && lengths.has(message) && lateMs === undefined) return { ...message, why: 'ownTimeout' };
