@@ -12,6 +12,8 @@ export interface ServiceHost {
   startedAtMs: number;
   /** The service handles a request only when this has resolved, so that the caller can't release its lock before it is judged. */
   onRequest(request: IncomingMessage, response: ServerResponse): Promise<void> | undefined;
+  /** Told whether the port is open, whenever a fault may have changed that. */
+  onPort(isOpen: boolean): void;
   /** Gets the run behind each verdict. */
   onJudged(played: HostedRun): void;
 }

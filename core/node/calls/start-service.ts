@@ -56,6 +56,12 @@ export async function failsOrWarns(text: string, { holds, why }: CallsResult, ha
   return false;
 }
 
+/** @returns a warning if a verdict holds although its caller never reacted to a missing reply. */
+export async function waitingCallerIn({ why }: CallsResult): Promise<string | undefined> {
+  const { callerStillWaits } = await import('./service/blind-spots.ts');
+  return why.endsWith(callerStillWaits) ? callerStillWaits : undefined;
+}
+
 /** Whether the service got no request, and its text needs none, as with `expect at most 1 charge`. */
 export async function isRightlyUnused(text: string, { why }: CallsResult): Promise<boolean> {
   const { noRequests } = await import('./service/blind-spots.ts');

@@ -35,6 +35,9 @@ interface Observed {
 
 export const noRequests = 'No request reached the service.';
 
+export const callerStillWaits =
+  'The last request has no answer, and its caller has neither hung up nor retried, so its timeout and retry were not tested. Wait for them, and advance any fake clock, such as page.clock, after the request has arrived.';
+
 const unseenAttempts =
   'A killed service can’t see the attempts that it refuses, unless they come from fetch or node:http in its own process. To count every attempt, use “fails 100 % of calls” instead of “kill”.';
 

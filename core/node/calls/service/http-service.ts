@@ -2,6 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../analysis/search/opponent.ts';
+import { verdictOfCalls } from '../../../authoring/language/own-code/calls-verdict.ts';
 import { listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import { HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
@@ -12,6 +13,7 @@ import type { ServiceHost } from '../service-host.ts';
 import { SuccessBodies } from '../success-bodies.ts';
 import { resetsConnection, type LostAs, type WithFunctions } from '../virtual/options.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
+import { callerStillWaits } from './blind-spots.ts';
 import { LocalClients, type RequestHead } from './local-clients.ts';
 import { refuseOtherProtocols } from './other-protocols.ts';
 import { largestBodyMb, readRequest } from './read-request.ts';
@@ -40,12 +42,16 @@ export async function httpService(
   options: WithFunctions<TestServiceOptions>,
   host?: ServiceHost,
 ): Promise<TestService & RequestList> {
-  const run = new ServedRun(text, options.seed ?? defaultSeed, () => port.setOpen(false));
+  const run = new ServedRun(text, options.seed ?? defaultSeed, () => setOpen(false));
   const loopback = await listenOnLoopback(options.port ?? 0);
   const port = new ServicePort(loopback);
+  const setOpen = (isOpen: boolean): void => {
+    port.setOpen(isOpen);
+    host?.onPort(isOpen);
+  };
   // A timed kill at the start waits for the first attempt. Behind a closed port, its time would never begin.
   const clock: RealClock = new RealClock(run, () =>
-    port.setOpen(clock.hasStarted ? run.downForMs === 0 : run.downForMs < Infinity),
+    setOpen(clock.hasStarted ? run.downForMs === 0 : run.downForMs < Infinity),
   );
   const clients = watchClients(run, clock, port);
   const parts = { run, clock, port, clients, bodies: new SuccessBodies(options), host };
@@ -68,7 +74,8 @@ export async function httpService(
     await pendingIo();
     const played = clock.now(() => judge(false)) ?? judge(true);
     host?.onJudged({ ...played, cutOffMs: closed && run.openAtMs });
-    return resultOf({ ...played, requests: run.arrived });
+    const remark = run.isCallerWaiting && verdictOfCalls(played).status === 'holds' ? callerStillWaits : '';
+    return resultOf({ ...played, requests: run.arrived }, { remark });
   };
   return {
     url: loopback.url,

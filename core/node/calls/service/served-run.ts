@@ -73,6 +73,7 @@ export class ServedRun {
   #faults: readonly AddedFault[] = [];
   #hasStarted = false;
   #requests = 0;
+  #latestRequest = '';
   #hasGuessedCaller = false;
   #flaw: string | undefined;
 
@@ -104,6 +105,12 @@ export class ServedRun {
     return this.#open.size > 0 ? Math.floor(this.#nowMs) : undefined;
   }
 
+  /** Whether the latest request is still open, and its reply was lost or has not begun. */
+  get isCallerWaiting(): boolean {
+    const latest = this.#open.get(this.#latestRequest);
+    return latest !== undefined && (latest.isLost === true || latest.request.answer.status === undefined);
+  }
+
   advanceTo(nowMs: number): void {
     this.#hasStarted = true;
     const untilMs = Math.min(limits.runMs, Math.max(this.#nowMs, nowMs));
@@ -130,6 +137,7 @@ export class ServedRun {
     });
     this.log.add(id, request.logged);
     this.#open.set(id, { call, request });
+    this.#latestRequest = id;
     this.#catchUp();
     return () => {
       if (!this.#open.delete(id)) return;
