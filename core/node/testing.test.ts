@@ -46,7 +46,21 @@ test('a fault can name a client as soon as it has connected', async () => {
   const suspended = new Promise((resolve) => ana.on('suspended', resolve));
   await zoo.fault('expire ana');
   await suspended;
-  expect((await zoo.verdict()).faults).toMatchObject([{ expired: expect.any(String) }]);
+  const note = expect.stringContaining('no check');
+  expect(await zoo.verdict()).toMatchObject({ faults: [{ expired: expect.any(String) }], note });
+});
+
+test('a verdict and its pictures say that a fault after the work tested nothing', async () => {
+  const zoo = await start({ check });
+  const ana = await join(zoo, 'ana');
+  const lock = await ana.lock('/lock');
+  await ana.create('/report');
+  await lock.release();
+  await zoo.fault('expire ana');
+  const note = expect.stringContaining('never at risk: "expire ana" came when ana did not hold /lock');
+  expect(await zoo.verdict()).toMatchObject({ holds: true, why: '', claims: [{ note }] });
+  for (const format of ['svg', 'html'] as const)
+    expect((await zoo.figure(format))!.replaceAll(/<\/text><text[^>]*>/g, ' ')).toContain('never at risk');
 });
 
 test('ensembles that run at once share nothing', async () => {

@@ -17,6 +17,9 @@ const warningsOf = (title: string) => resultOf(title).annotations.flatMap(({ des
 test.each([
   'the holder sends',
   'the loser only reads, and its rival sends',
+  'the loser stops, and only reads',
+  'a verdict during a request has a note until the answer',
+  'a lost reply, and a caller that retries',
   'zooOptions skips, and nothing asks for zoo',
   'a project’s own zooServer, for each test',
   'a project’s own zooServer, for each worker',
@@ -57,10 +60,21 @@ test.each([
   ['a test that ends too early', /ended while POST \/charges had no answer/],
   ['a request that no check covers', /after ana had lost \/lock.*add "POST \/charges under \/lock"/],
   ['a write that fails by luck', /ana tried to create \/paid without \/lock, and only NodeExists stopped it/],
+  ['a fault after the work', /never at risk: "expire ana" came when ana did not hold \/lock/],
+  ['a sender among several clients', /can't tell whether POST \/charges came from ana, .* or from bo/],
+  ['a late request that a killed service refuses', /can't see the requests that it refused/],
+  ['a lost reply, and a caller that still waits', /timeout and retry were not tested/],
   ['a fault in beforeAll', /“partition ana” ends with its beforeAll .*Make it in beforeEach/],
 ])('passes with a warning: %s', (title, warning) => {
   expect(resultOf(title).status).toBe('passed');
   expect(warningsOf(title).join('\n')).toMatch(warning);
+});
+
+test.each([
+  ['another request, and no loss', 'its check proves nothing'],
+  ['the loser stops, and raises an alert', 'a check may have missed something'],
+])('a warning says that a check proves nothing only if that is so: %s', (title, lead) => {
+  expect(JSON.stringify(resultOf(title).stderr)).toContain(`passes, but ${lead}.`);
 });
 
 test('the picture shows who sent each request', () => {

@@ -73,7 +73,9 @@ test('a trial ends with a verdict, a picture and an exit status', async () => {
     faults: [{ expired: sessionId }, { fault: 'when bo holds /lock: cut bo' }],
   });
   expect((await command.exit())[0]).toBe(1);
-  expect(readFileSync(out, 'utf8')).toContain('<p>ana lost /lock while holding it: a fault ended its session.</p>');
+  expect(readFileSync(out, 'utf8')).toContain(
+    '<p>ana lost /lock while holding it: a fault ended its session. Not tested: no holder of /lock wrote /report.</p>',
+  );
   rmSync(folder, { recursive: true });
 });
 

@@ -28,6 +28,20 @@ test('a fault that did not happen broke nothing, and says so', () => {
   );
 });
 
+test('a fault that found the program idle is not tested', () => {
+  const idle = { ...paused('500 ms', 0), untested: 3 };
+  expect(resultLines(idle, false)).toEqual([`– not tested  ${idle.fault}`, '    in 3 runs it hit no work in progress']);
+  expect(resultLines({ ...idle, untested: 1 }, false)[0]).toContain('✓ 0 of 2 broken');
+  expect(summaryOf([paused('2 s', 3), idle], [])).toEqual(['1 of 1 fault broke it. 1 more was not tested.']);
+  expect(summaryOf([idle], [])).toEqual(['Not tested: no fault hit the program while it was working.']);
+});
+
+test('a write that the check only allowed gets no tick', () => {
+  const lucky = { ...paused('2 s', 0), note: 'ana wrote /report without /lock' };
+  expect(resultLines(lucky, false)).toEqual([`? 0 of 3 broken  ${lucky.fault}`, `    ${lucky.note}`]);
+  expect(summaryOf([lucky], [])[0]).toContain('may only have been lucky');
+});
+
 test('where a pause gets too long is a range', () => {
   const range = 'A pause gets too long somewhere between 500 ms and 2 s.';
   expect(summaryOf([paused('2 s', 1), paused('500 ms', 0)], [])).toEqual(['1 of 2 faults broke it.', range]);

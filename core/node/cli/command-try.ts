@@ -1,7 +1,15 @@
 import { formatDuration } from '../../text/duration.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { readClaim } from '../serve/trial/claim.ts';
-import { attempt, brokenIn, attemptHarm, type ProgramRun, type ProgramUnderTest } from '../serve/try/attempt.ts';
+import {
+  attempt,
+  brokenIn,
+  attemptHarm,
+  doubtIn,
+  hasFaultHit,
+  type ProgramRun,
+  type ProgramUnderTest,
+} from '../serve/try/attempt.ts';
 import { firstRun } from '../serve/try/first-run.ts';
 import { inColour, writeErr, writeOut, writeTo } from '../wire/terminal.ts';
 import { asUsage, UsageError } from '../../text/usage-error.ts';
@@ -16,6 +24,7 @@ import { readFault } from '../serve/trial/fault-script.ts';
 /** How often each fault is tried: a real program never behaves quite the same twice. */
 const times = 3;
 const longestLimitMs = 3_600_000;
+const onlyExitStatus = 'Only the exit status was judged. To judge writes, add --check "/report under /lock".';
 
 /** `zootrope try` */
 export async function tryCommand(command: string[], options: Options): Promise<number> {
@@ -76,6 +85,7 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
   const found = withoutFault !== undefined || tried.some(({ broken }) => broken > 0);
   const untried = faults.slice(tried.length);
   say(...(withoutFault === undefined ? summaryOf(tried, untried) : [`✗ broken without any fault: ${withoutFault}`]));
+  if (!found && tried.length > 0 && subject.claims.length === 0) say(onlyExitStatus);
   if (json) writeOut(`${JSON.stringify({ found, withoutFault, faults: tried, untried })}\n`);
   if (out !== undefined && page !== undefined) {
     saveText(out, page);
@@ -98,6 +108,10 @@ export interface FaultResult {
   why: string[];
   /** Why it did not happen in others. */
   missed?: string;
+  /** In how many of `runs` it found the program idle, and so tested nothing. */
+  untested?: number;
+  /** What a check allowed in a run that didn't break, although it may be a mistake. */
+  note?: string;
 }
 
 function resultOf(fault: string, all: readonly ProgramRun[]): FaultResult {
@@ -105,36 +119,65 @@ function resultOf(fault: string, all: readonly ProgramRun[]): FaultResult {
   const missed = planned.find(({ atMs }) => atMs === undefined);
   const runs = all.filter((_run, index) => planned[index]!.atMs !== undefined);
   const why = runs.flatMap((run) => attemptHarm(run) ?? []);
+  const unharmed = runs.filter((run) => attemptHarm(run) === undefined);
+  const untested = unharmed.filter((run) => !hasFaultHit(run)).length;
+  const [doubt] = unharmed.flatMap((run) => doubtIn(run) ?? []);
   return {
     fault,
     runs: runs.length,
     broken: why.length,
     why: [...new Set(why)],
     ...(missed && { missed: missed.failed ?? 'that moment did not come' }),
+    ...(untested > 0 && { untested }),
+    ...(doubt !== undefined && { note: doubt }),
   };
 }
 
-export function resultLines({ fault, runs, broken, why, missed }: FaultResult, coloured: boolean): string[] {
-  const verdict = broken > 0 ? ({ colour: 'red', sign: '✗' } as const) : ({ colour: 'green', sign: '✓' } as const);
-  const head = runs === 0 ? '– did not happen' : `${verdict.sign} ${broken} of ${runs} broken`;
-  const colour = runs === 0 ? 'yellow' : verdict.colour;
+function testedRuns({ runs, untested = 0 }: FaultResult): number {
+  return runs - untested;
+}
+
+function headOf(result: FaultResult): { colour: 'red' | 'yellow' | 'green'; head: string } {
+  const count = `${result.broken} of ${testedRuns(result)} broken`;
+  if (result.runs === 0) return { colour: 'yellow', head: '– did not happen' };
+  if (testedRuns(result) === 0) return { colour: 'yellow', head: '– not tested' };
+  if (result.broken > 0) return { colour: 'red', head: `✗ ${count}` };
+  return result.note === undefined ? { colour: 'green', head: `✓ ${count}` } : { colour: 'yellow', head: `? ${count}` };
+}
+
+export function resultLines(result: FaultResult, coloured: boolean): string[] {
+  const { fault, runs, why, missed, untested } = result;
+  const { colour, head } = headOf(result);
   const others = runs === 0 ? '' : 'in the other runs it did not happen: ';
-  const notes = [...why.slice(0, 1), ...(missed === undefined ? [] : [`${others}${missed}`])];
-  return [`${coloured ? inColour(colour, head) : head}  ${fault}`, ...notes.map((note) => `    ${note}`)];
+  const notes = [
+    why[0] ?? result.note,
+    untested && `in ${counted(untested, 'runs')} it hit no work in progress`,
+    missed && `${others}${missed}`,
+  ].filter(Boolean);
+  return [`${coloured ? inColour(colour, head) : head}  ${fault}`, ...notes.map((line) => `    ${line}`)];
 }
 
 /** @param untried faults that an interrupt prevented. */
 export function summaryOf(all: readonly FaultResult[], untried: readonly string[]): string[] {
   if (all.length === 0) return ['Stopped before there was anything to report.'];
-  const tried = all.filter(({ runs }) => runs > 0);
+  const tried = all.filter((result) => testedRuns(result) > 0);
+  const doubtful = tried.filter(({ broken, note }) => broken === 0 && note !== undefined).length;
+  const more = (count: number): string => `${count} more ${count === 1 ? 'was' : 'were'}`;
+  const sentences = [
+    findingOf(tried),
+    doubtful > 0 && `After ${counted(doubtful, 'faults')}, marked ?, it may only have been lucky.`,
+    tried.length > 0 && tried.length < all.length && `${more(all.length - tried.length)} not tested.`,
+    untried.length > 0 && `Stopped early: ${more(untried.length)} not tried.`,
+  ];
+  return [sentences.filter(Boolean).join(' '), ...rangesIn(tried)];
+}
+
+function findingOf(tried: readonly FaultResult[]): string {
+  if (tried.length === 0) return 'Not tested: no fault hit the program while it was working.';
   const broke = tried.filter(({ broken }) => broken > 0).length;
-  const runs = tried.reduce((sum, tried) => sum + tried.runs, 0);
+  const runs = tried.reduce((sum, result) => sum + testedRuns(result), 0);
   const faults = counted(tried.length, 'faults');
-  const found =
-    broke === 0 ? `No fault broke it: ${faults}, ${counted(runs, 'runs')}.` : `${broke} of ${faults} broke it.`;
-  const were = untried.length === 1 ? 'was' : 'were';
-  const rest = untried.length === 0 ? '' : ` Stopped early: ${untried.length} more ${were} not tried.`;
-  return [`${found}${rest}`, ...rangesIn(tried)];
+  return broke === 0 ? `No fault broke it: ${faults}, ${counted(runs, 'runs')}.` : `${broke} of ${faults} broke it.`;
 }
 
 /** The range in which a pause starts to do harm. The exact limit differs from run to run. */

@@ -23,8 +23,13 @@ export function reportTrial(trial: Trial, { out, json }: Options): number {
   }
   if (json) writeOut(`${JSON.stringify(outcome)}\n`);
   else {
-    const lines = outcome.claims.map((claim) => claimLine(claim, process.stdout.isTTY));
-    lines.push(...missedFaults(outcome.faults), ...notesOn(outcome.passed ? { claims: outcome.claims } : outcome));
+    const { passed, claims, faults, clients } = outcome;
+    const lines = claims.flatMap((claim) => [
+      claimLine(claim, process.stdout.isTTY),
+      ...(claim.evidence === undefined ? [] : [`    ${claim.evidence}`]),
+    ]);
+    const noted = [...claims, ...faults, ...(passed ? [] : clients), ...(faults.length > 0 ? [outcome] : [])];
+    lines.push(...missedFaults(faults), ...notesOn(noted));
     if (out !== undefined && !failure)
       lines.push(page === undefined ? 'No lock was used, so there is no picture' : `The picture: ${out}`);
     writeOut(lines.map((line) => `${line}\n`).join(''));

@@ -5,23 +5,37 @@ import { readChecks, type OpenEnsemble, type TestEnsembleOptions } from '../serv
 import { readClaim } from '../serve/trial/claim.ts';
 import { socketOwners } from '../wire/socket-owners.ts';
 
-export interface RequestForwarder {
-  onRequest: ServiceHost['onRequest'];
+export type ServiceListener = Pick<ServiceHost, 'onRequest' | 'onPort'>;
+
+export interface RequestForwarder extends ServiceListener {
   /** Whether a check is about requests. */
   isJudged: boolean;
-  /** @returns a request that has no answer yet, as in `POST /charges`, if requests are judged. */
-  openRequest(): string | undefined;
+  /** Call it when the test has ended. A connection that its teardown closes then still counts as unanswered. */
+  onTestEnd(): void;
   /** Resolves when every request so far is judged. Rejects if one couldn't be, since the verdict would then be a guess. */
   done(): Promise<void>;
 }
 
 /** Passes the requests to a test's service on to its ensemble, in order. Only a check of requests makes them wait. */
-export function requestForwarder({ called }: OpenEnsemble, { check }: TestEnsembleOptions): RequestForwarder {
+export function requestForwarder(ensemble: OpenEnsemble, { check }: TestEnsembleOptions): RequestForwarder {
   const checks = readChecks(check).map((text) => readClaim(text, true));
   const isJudged = checks.some(({ method }) => method);
   const senders = new WeakMap<Socket, number | undefined>();
   const open = new Map<ServerResponse, string>();
+  let isDown = false;
+  let hasEnded = false;
   let line = Promise.resolve();
+
+  /** @returns a promise that never rejects. */
+  function inOrder(send: () => Promise<void>): Promise<void> {
+    line = line.then(send);
+    return line.catch(() => {});
+  }
+
+  function reportState(): void {
+    const state = { unanswered: [...open.values()][0], isDown };
+    if (isJudged && !hasEnded) void inOrder(() => ensemble.serviceChanged(state));
+  }
 
   function onRequest(
     { method = 'GET', url = '/', headers, socket }: IncomingMessage,
@@ -31,15 +45,26 @@ export function requestForwarder({ called }: OpenEnsemble, { check }: TestEnsemb
     if (isJudged && !senders.has(socket)) senders.set(socket, socketOwners([socket])[0]);
     const client = headers['zootrope-client']?.toString();
     const call = { method, path: url.split('?')[0]!, client, pid: senders.get(socket) };
-    if (isJudged)
-      open.set(
-        response.once('close', () => open.delete(response)),
-        `${method} ${call.path}`,
-      );
-    line = line.then(() => called(call));
-    const settled = line.catch(() => {});
-    return isJudged ? settled : undefined;
+    const judged = inOrder(() => ensemble.called(call));
+    if (!isJudged) return undefined;
+    open.set(response, `${method} ${call.path}`);
+    reportState();
+    response.once('close', () => {
+      open.delete(response);
+      reportState();
+    });
+    return judged;
   }
 
-  return { onRequest, isJudged, openRequest: () => [...open.values()][0], done: () => line };
+  return {
+    isJudged,
+    onRequest,
+    onPort(isOpen) {
+      if (isDown === !isOpen) return;
+      isDown = !isOpen;
+      reportState();
+    },
+    onTestEnd: () => void (hasEnded = true),
+    done: () => line,
+  };
 }

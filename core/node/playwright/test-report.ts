@@ -8,6 +8,7 @@ import type { HostedRun, ServiceHost } from '../calls/service-host.ts';
 import type { TestVerdict } from '../serve/start-ensemble.ts';
 import type { TestContext, TrialReport } from '../serve/trial/test-context.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
+import type { ServiceListener } from './forward-requests.ts';
 
 interface ZooResult {
   verdict: TestVerdict;
@@ -33,7 +34,7 @@ type Pictures = Pick<TrialReport, 'svg' | 'html'>;
 
 export interface TestReport extends ServiceHost {
   /** Lets an ensemble's checks see the requests to the service. */
-  forwardRequests(to: ServiceHost['onRequest']): void;
+  forwardRequests(to: ServiceListener | undefined): void;
   /** @throws if the result fails the test. */
   addZoo(result: ZooResult): void;
   /** @throws if the result fails the test. */
@@ -45,7 +46,7 @@ export interface TestReport extends ServiceHost {
 /** @param startedAtMs zero on the test's clock, in milliseconds since 1970. */
 export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now()): TestReport {
   const results: Results = {};
-  let forward: ServiceHost['onRequest'] | undefined;
+  let listener: ServiceListener | undefined;
   function add(type: string, result: ZooResult | ServiceResult): void {
     if (!result.failsTest) return;
     if (testInfo.status === 'passed') results.cause = result;
@@ -54,9 +55,10 @@ export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now())
   return {
     startedAtMs,
     forwardRequests(to) {
-      forward = to;
+      listener = to;
     },
-    onRequest: (request, response) => forward?.(request, response),
+    onRequest: (request, response) => listener?.onRequest(request, response),
+    onPort: (isOpen) => listener?.onPort(isOpen),
     onJudged(played) {
       results.played = played;
     },

@@ -115,6 +115,7 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
     admit: (target: string) => void refused.delete(target),
     /** Loses the next reply and closes its connection, since TCP can't skip data. Pings and probes don't count. */
     loseReply: (session: string) => void losing.add(session),
+    isLosingReply: (session: string): boolean => losing.has(session),
     spareReply: (session: string) => void losing.delete(session),
   };
 }

@@ -9,7 +9,8 @@ export interface Ports {
 
 /** @returns a process id for each connection, or undefined where it can't be found. */
 export function socketOwners(connections: readonly Ports[]): (number | undefined)[] {
-  if (process.platform !== 'linux' || connections.length === 0) return connections.map(() => undefined);
+  const hasPorts = connections.some(({ remotePort }) => remotePort !== undefined);
+  if (process.platform !== 'linux' || !hasPorts) return connections.map(() => undefined);
   const sockets = socketsByPorts();
   const wanted = connections.map(({ localPort, remotePort }) => sockets.get(`${remotePort} ${localPort}`));
   const missing = new Set(wanted.filter((socket) => socket !== undefined));

@@ -22,10 +22,12 @@ export function callSenders({ sessions, nameOf }: TransactionObserver): CallSend
     },
     sessionsOf({ client, pid }) {
       const named = sessions().filter((session) => nameOf(session) === client);
-      if (named.length > 0 || pid === undefined) return named;
-      const own = sessions().filter((session) => processes.get(session) === pid);
       // A session whose process is unknown may be the sender's too.
-      return sessions().every((session) => processes.get(session) !== undefined) ? own : [];
+      const areAllKnown = sessions().every((session) => processes.get(session) !== undefined);
+      const own = areAllKnown ? sessions().filter((session) => processes.get(session) === pid) : [];
+      // Replicas may share a name.
+      const both = named.filter((session) => own.includes(session));
+      return [both, named].find((found) => found.length > 0) ?? own;
     },
   };
 }

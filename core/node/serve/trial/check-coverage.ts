@@ -15,6 +15,8 @@ export interface CoverageGap {
   evidence: string;
   /** The path or lock that is probably wrong. Without one, the gap deserves only a warning. */
   unused?: string;
+  /** Set if a correct app may well do this, so that it deserves no warning either. */
+  isHarmless?: boolean;
 }
 
 interface Write {

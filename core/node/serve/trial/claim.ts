@@ -3,9 +3,10 @@ import type { Finding } from '../../../analysis/check/verdict.ts';
 import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
 import type { CheckPaths, CoverageGap } from './check-coverage.ts';
 import type { CuratorReader } from './curator-readers.ts';
+import type { Exposure } from './exposure.ts';
 import type { CalledEvent, Journal } from './journal.ts';
 import { checkPattern, starsIn } from './path-pattern.ts';
-import type { ServiceCall } from './test-context.ts';
+import type { ServiceCall, ServiceState } from './test-context.ts';
 import type { TransactionObserver } from './transaction-observer.ts';
 
 /** A write without the lock, or without having it to oneself. */
@@ -30,7 +31,7 @@ export interface Violation {
 }
 
 /** A request, with the sessions of whoever sent it. There are none if that isn't known. */
-export type SentCall = Pick<ServiceCall, 'method' | 'path'> & { sessions: readonly string[] };
+export type SentCall = Omit<ServiceCall, 'pid'> & { sessions: readonly string[] };
 
 export interface ClaimContext {
   observer: TransactionObserver;
@@ -41,17 +42,26 @@ export interface ClaimContext {
   isShared: boolean;
 }
 
-export type CheckFinding = Finding & { unused?: string; note?: string };
+/** A reason why a check's result proves less than it seems to. */
+export interface Caveat {
+  text: string;
+  /** Set if it is normal in a correct test, such as one without faults. The verdict then has it, but no warning is printed. */
+  isQuiet?: boolean;
+}
+
+export type CheckFinding = Finding & { unused?: string; caveats: Caveat[] };
 
 /** Judges one check: of writes to znodes, or of requests to the test's service. */
 export interface LockClaim extends CheckPaths {
   statement: string;
   readonly violations: Violation[];
+  exposure: Exposure;
   /** @returns the lock that a write to this znode needs, if any. */
   lockNeededFor: (written: string) => string | undefined;
   /** Call it with each transaction, after the observer has seen it. */
   onTransaction: (proposal: Proposal) => void;
   onCall: (call: SentCall) => void;
+  onService?: (state: ServiceState) => void;
   gap: () => CoverageGap | undefined;
   finding: () => CheckFinding;
 }

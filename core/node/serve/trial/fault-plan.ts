@@ -9,7 +9,7 @@ import { anybody, isLasting, theLock, type ClientTrigger, type ServedFault } fro
 import type { Journal } from './journal.ts';
 import type { FaultStatus } from './outcome.ts';
 import { fillPattern, isAtOrBelow, matchPath } from './path-pattern.ts';
-import { writesIn, type TransactionObserver } from './transaction-observer.ts';
+import { writesIn, type LockContender, type TransactionObserver } from './transaction-observer.ts';
 
 interface PlannedFault {
   id: number;
@@ -21,6 +21,21 @@ interface PlannedFault {
   sessions: string[];
   /** What ends its effects, while it has any. */
   ends: (() => void)[];
+}
+
+/** A fault that has begun. */
+export interface FaultStrike {
+  /** As it was written. */
+  fault: string;
+  type: ServedFault['type'];
+  /** Those that it has hit; none if it hit only servers. */
+  sessions: readonly string[];
+  /** Those of them that held a lock or waited for one when it began. A server's fault hits them all. */
+  contenders: readonly LockContender[];
+  /** Whether the write that it was waiting for was in flight. */
+  isDuringWrite: boolean;
+  lasts: boolean;
+  isInEffect: () => boolean;
 }
 
 /** A client that is doing what a fault waits for. */
@@ -42,12 +57,13 @@ export type FaultPlan = ReturnType<typeof faultPlan>;
 
 /** Injects each fault once, when its trigger fires. */
 export function faultPlan(cluster: Cluster, context: PlanContext) {
-  const { observer, checkedLocks } = context;
-  const { fire, follow, end, expired } = faultRunner(cluster, context);
+  const { observer, checkedLocks, nowMs } = context;
+  const { fire, follow, end, expired, strikes, noteIfIdle } = faultRunner(cluster, context);
   const all: FaultStatus[] = [];
   const byStatus = new Map<FaultStatus, PlannedFault>();
   const waiting = new Set<PlannedFault>();
   const stopped: PlannedFault[] = [];
+  let stoppedAtMs: number | undefined;
 
   /** More than one means that `the lock` is ambiguous. */
   function locksOf({ lock }: ClientTrigger): readonly string[] {
@@ -84,6 +100,11 @@ export function faultPlan(cluster: Cluster, context: PlanContext) {
 
   return {
     all: all as readonly FaultStatus[],
+    strikes: strikes as readonly FaultStrike[],
+    /** The same as `all`, with a note on each fault that has had no effect so far. */
+    statuses: (): FaultStatus[] => [...stopped, ...byStatus.values()].map(noteIfIdle),
+    /** When the run stopped, or else the current time. */
+    endMs: (): number => stoppedAtMs ?? nowMs(),
     /** Whether a fault ended this session. */
     hasExpired: (session: string): boolean => expired.has(session),
     onTransaction,
@@ -117,6 +138,7 @@ export function faultPlan(cluster: Cluster, context: PlanContext) {
     /** Cancels what is still to come, so that no fault counts as having happened after the run. */
     stop(): void {
       for (const { timer } of byStatus.values()) clearTimeout(timer);
+      stoppedAtMs ??= nowMs();
       waiting.clear();
       stopped.push(...byStatus.values());
       byStatus.clear();
@@ -135,6 +157,7 @@ export function faultPlan(cluster: Cluster, context: PlanContext) {
 function faultRunner(cluster: Cluster, { observer, journal, nowMs, needsLiveTargets }: PlanContext) {
   const inject = faultInjector(cluster);
   const expired = new Set<string>();
+  const strikes: FaultStrike[] = [];
   const record = (type: 'fault' | 'healed', { id, fault, sessions }: PlannedFault) =>
     journal.add({ type, id, fault: fault.text, session: sessions[0], lasts: isLasting(fault) });
 
@@ -170,8 +193,13 @@ function faultRunner(cluster: Cluster, { observer, journal, nowMs, needsLiveTarg
   function begin(planned: PlannedFault, targets: readonly string[]): void {
     const { fault, status } = planned;
     record('fault', planned);
+    const strike = strikeOf(planned, observer);
+    const ended = planned.sessions.filter((session) => isTooLate(fault, observer.endOf(session)));
+    if (ended.length > 0 && ended.length === targets.length)
+      status.note = `"${fault.text}" had no effect: the session of ${observer.nameOf(ended[0]!)} had already ended`;
     try {
       planned.ends = inject({ ...fault, targets });
+      strikes.push(strike);
       if (fault.type === 'expire') {
         status.expired = targets.at(-1)!;
         for (const session of targets) expired.add(session);
@@ -186,17 +214,40 @@ function faultRunner(cluster: Cluster, { observer, journal, nowMs, needsLiveTarg
   /** A client can't escape from a partition without an end by opening a new session under its name. */
   function follow({ fault, sessions, ends }: PlannedFault, session: string): void {
     if (fault.type !== 'partition' || fault.forMs !== undefined || ends.length === 0) return;
-    if (sessions.some((earlier) => observer.nameOf(earlier) === observer.nameOf(session)))
-      ends.push(...inject({ ...fault, targets: [session] }));
+    if (!sessions.some((earlier) => observer.nameOf(earlier) === observer.nameOf(session))) return;
+    ends.push(...inject({ ...fault, targets: [session] }));
+    sessions.push(session);
   }
 
   function end(planned: PlannedFault): void {
     clearTimeout(planned.timer);
+    Object.assign(planned.status, noteIfIdle(planned));
     if (planned.ends.length > 0) record('healed', planned);
     for (const endEffect of planned.ends.splice(0)) endEffect();
   }
 
-  return { fire, follow, end, expired };
+  /** A fault that loses a reply does nothing until there is one. */
+  function noteIfIdle({ fault, status, sessions, ends }: PlannedFault): FaultStatus {
+    const isWaiting = fault.type === 'loseReply' && ends.length > 0 && sessions.every(cluster.network.isLosingReply);
+    return isWaiting ? { note: `"${fault.text}" had no effect: there was no reply to lose`, ...status } : status;
+  }
+
+  return { fire, follow, end, expired, strikes, noteIfIdle };
+}
+
+/** Call it just before the fault begins. */
+function strikeOf(planned: PlannedFault, observer: TransactionObserver): FaultStrike {
+  const { fault, sessions } = planned;
+  const lasts = isLasting(fault);
+  return {
+    fault: fault.text,
+    type: fault.type,
+    sessions,
+    contenders: observer.contenders().filter(({ session }) => sessions.length === 0 || sessions.includes(session)),
+    isDuringWrite: fault.event?.path !== undefined && fault.afterMs === 0,
+    lasts,
+    isInEffect: () => lasts && planned.ends.length > 0,
+  };
 }
 
 function explainMissing(name: string, observer: TransactionObserver): string {

@@ -2,6 +2,7 @@
 import type { Ephemeral } from '../../../incidents/ephemeral.ts';
 import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
 import type { CheckCoverage } from './check-coverage.ts';
+import type { Exposure } from './exposure.ts';
 import type { Journal } from './journal.ts';
 import type { TransactionObserver } from './transaction-observer.ts';
 
@@ -9,12 +10,21 @@ interface TurnsContext {
   observer: TransactionObserver;
   journal: Journal;
   coverage: Pick<CheckCoverage, 'onHeld' | 'onHandover'>;
+  exposure: Exposure;
+}
+
+/** @returns how a holder lost its lock. */
+export function describeLoss(session: string, { endOf }: TransactionObserver): string {
+  return endOf(session) === 'expired' ? 'its session expired' : 'its znode was deleted';
 }
 
 export type LockTurns = ReturnType<typeof lockTurns>;
 
+export type NamedTurns = [lock: string, turns: LockTurns];
+
 /** @param held the znodes of those who hold it already. */
-export function lockTurns(lock: string, held: readonly Ephemeral[], { observer, journal, coverage }: TurnsContext) {
+export function lockTurns(lock: string, held: readonly Ephemeral[], context: TurnsContext) {
+  const { observer, journal, coverage, exposure } = context;
   const turns = new Map<string, number>();
   /** Sessions that were opened after a holder's session expired, with that holder's turn. */
   const reconnected = new Map<string, number>();
@@ -45,7 +55,7 @@ export function lockTurns(lock: string, held: readonly Ephemeral[], { observer, 
   held.forEach(acquire);
   return {
     /** Call it with each transaction, after the observer has seen it. */
-    onTransaction({ header: { session }, txn, asker }: Proposal): void {
+    onTransaction({ header: { session, timeMs }, txn, asker }: Proposal): void {
       if (txn.type === 'createSession' && lostTurn !== undefined) reconnected.set(session, lostTurn);
       // No other transaction changes the holders.
       if (!['create', 'delete', 'closeSession', 'multi'].includes(txn.type)) return;
@@ -59,6 +69,7 @@ export function lockTurns(lock: string, held: readonly Ephemeral[], { observer, 
       for (const holder of left.filter((ephemeral) => hasExpired || ephemeral.session !== session)) {
         ousted.add(holder.session);
         observer.lostLocks.add(lock);
+        exposure.onLoss(lock, holder.session, timeMs);
       }
       if (!hasExpired || !before.some((ephemeral) => ephemeral.session === session)) return;
       lostTurn = turns.get(session);

@@ -9,6 +9,8 @@ export interface FaultStatus {
   failed?: string;
   /** The session that it ended; of several, the last. */
   expired?: string;
+  /** Says so if it happened, but had no effect. */
+  note?: string;
 }
 
 export interface ClaimStatus {
@@ -19,7 +21,9 @@ export interface ClaimStatus {
   why?: string;
   /** The check's lock if nobody held it, or its path if nobody created or wrote it: probably a typo. */
   unused?: string;
-  /** The first write without the lock that the check allowed, and why. */
+  /** If it holds, what that rests on: who lost the lock, and how much work the check saw. */
+  evidence?: string;
+  /** Why the verdict proves less than it seems to: the check was never at risk, or may have missed something. */
   note?: string;
 }
 
@@ -35,6 +39,8 @@ export interface TrialDetails {
     /** Says so if the session expired on a server that was cut off, or after less time than its client had asked for. */
     note?: string;
   }[];
+  /** Says so if there is no check, since nothing was judged then. */
+  note?: string;
 }
 
 /** What `fault` resolves to. */

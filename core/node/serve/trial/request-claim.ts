@@ -2,47 +2,71 @@
 import type { Ephemeral } from '../../../incidents/ephemeral.ts';
 import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
 import type { CheckPaths, CoverageGap } from './check-coverage.ts';
-import type { ClaimContext, CheckFinding, LockClaim, SentCall, Violation } from './claim.ts';
-import { lockTurns, type LockTurns } from './lock-turns.ts';
+import type { Caveat, ClaimContext, CheckFinding, LockClaim, SentCall, Violation } from './claim.ts';
+import { openExposure, type Exposure } from './exposure.ts';
+import { describeLoss, lockTurns, type LockTurns, type NamedTurns } from './lock-turns.ts';
 import { fillPattern, fitsPattern, isNearMiss, matchPath } from './path-pattern.ts';
+import { decodePath, looseItemsIn, normalizePath } from './request-path.ts';
+import { senderDoubt } from './sender-doubt.ts';
+import { serviceWatch } from './service-watch.ts';
 import type { TransactionObserver } from './transaction-observer.ts';
 
-function isCoveredBy({ method, path }: CheckPaths, call: SentCall): boolean {
-  return method === call.method && matchPath(path, call.path) !== undefined;
+/** @returns what each `*` of the check's path stands for; undefined if the path doesn't match. */
+function itemsIn({ path }: CheckPaths, call: SentCall): string[] | undefined {
+  return matchPath(normalizePath(path), normalizePath(call.path))?.items;
+}
+
+function isCoveredBy(check: CheckPaths, call: SentCall): boolean {
+  return check.method === call.method && itemsIn(check, call) !== undefined;
 }
 
 /** People mix these up. A test that only reads or deletes is another matter. */
 const methodsWithBody: readonly (string | undefined)[] = ['POST', 'PUT', 'PATCH'];
 
-function isNearlyCoveredBy({ method, path }: CheckPaths, call: SentCall): boolean {
-  if (method === call.method) return isNearMiss(call.path, path);
-  return [method, call.method].every((each) => methodsWithBody.includes(each)) && !!matchPath(path, call.path);
+function isNearlyCoveredBy(check: CheckPaths, call: SentCall): boolean {
+  if (check.method === call.method) return isNearMiss(call.path, check.path);
+  return [check.method, call.method].every((each) => methodsWithBody.includes(each)) && !!itemsIn(check, call);
+}
+
+/** Whether it only reads, unlike the requests that the check is about. */
+function isOtherRead({ method }: CheckPaths, call: SentCall): boolean {
+  return call.method !== method && ['GET', 'HEAD', 'OPTIONS'].includes(call.method);
+}
+
+/** Whether a real service might do the checked work for a request that the check doesn't match. */
+function resembles(check: CheckPaths, call: SentCall): boolean {
+  return !isOtherRead(check, call) && (!!looseItemsIn(call.path, check.path) || isNearlyCoveredBy(check, call));
 }
 
 export function requestClaim(check: CheckPaths, context: ClaimContext): LockClaim {
   const { method, path, lock } = check;
   const { observer, journal, checks } = context;
-  const locks = watchedLocks(lock, context);
+  const exposure = openExposure();
+  const locks = watchedLocks(lock, context, exposure);
+  const service = serviceWatch(exposure);
   const violations: Violation[] = [];
   const reasons: string[] = [];
-  let isJudged = false;
-  let note: string | undefined;
+  let doubt: Caveat | undefined;
+  let lookalike: Caveat | undefined;
   let unmatched: SentCall | undefined;
 
   function onCall(call: SentCall): void {
-    const isUncovered = !checks.some((other) => isCoveredBy(other, call)) && locks.wasUsed();
-    if (isUncovered && (!unmatched || isNearlyCoveredBy(check, call))) unmatched = call;
+    if (!checks.some((other) => isCoveredBy(other, call))) return onUncovered(call);
     if (!isCoveredBy(check, call)) return;
-    const needed = fillPattern(lock, matchPath(path, call.path)!.items);
+    const needed = fillPattern(lock, itemsIn(check, call)!);
     const fitting = locks.like(needed);
-    const holders = fitting.flatMap(([name, turns]) => turns.holders().map(({ session }) => ({ session, lock: name })));
-    const own = holders.find(({ session }) => call.sessions.length === 0 || call.sessions.includes(session));
+    const own = holdersOf(fitting).find(({ session }) => call.sessions.length === 0 || call.sessions.includes(session));
     if (!own) return addViolation(call, needed, fitting);
-    const doubt = doubtAbout(call, fitting, observer);
-    isJudged = true;
-    note ??= doubt;
-    if (call.sessions.length > 0 && doubt === undefined)
-      journal.add({ type: 'called', method: call.method, path: call.path, ...own });
+    exposure.onWork();
+    const found = senderDoubt(call, own, fitting, observer);
+    if (found && (!doubt || doubt.isQuiet)) doubt = found;
+    if (!found) journal.add({ type: 'called', method: call.method, path: call.path, ...own });
+  }
+
+  function onUncovered(call: SentCall): void {
+    const isMoreTelling = !unmatched || isNearlyCoveredBy(check, call) || isOtherRead(check, unmatched);
+    if (locks.wasUsed() && isMoreTelling) unmatched = call;
+    if (resembles(check, call)) lookalike ??= lookalikeCaveat(check, call, locks.like, observer);
   }
 
   function addViolation(call: SentCall, needed: string, fitting: readonly NamedTurns[]): void {
@@ -76,18 +100,27 @@ export function requestClaim(check: CheckPaths, context: ClaimContext): LockClai
     }
     if (!unmatched) return undefined;
     const evidence = `The service got ${unmatched.method} ${unmatched.path}, which ${method} ${path} doesn't match`;
-    return isNearlyCoveredBy(check, unmatched) ? { evidence, unused: `${method} ${path}` } : { evidence };
+    if (isNearlyCoveredBy(check, unmatched)) return { evidence, unused: `${method} ${path}` };
+    // An app that has lost its lock may still look at what it would have changed.
+    const isHarmless = isOtherRead(check, unmatched) && (exposure.losses.length > 0 || !itemsIn(check, unmatched));
+    return { evidence, isHarmless };
   }
 
   function finding(): CheckFinding {
     if (violations.length > 0 && locks.wasUsed()) {
       const others = violations.length > 1 ? `; ${violations.length} requests in all had no lock` : '';
-      return { verdict: 'broken', why: `${reasons[0]}${others}` };
+      return { verdict: 'broken', why: `${reasons[0]}${others}`, caveats: [] };
     }
-    const noted = note !== undefined && { note };
-    if (isJudged || (context.isShared && locks.hasChangedHands() && !gap())) return { verdict: 'holds', ...noted };
+    const caveats = [doubt, lookalike, service.caveat()].filter((caveat) => caveat !== undefined);
+    if (exposure.work() > 0 || (context.isShared && locks.hasChangedHands() && !gap()))
+      return { verdict: 'holds', caveats };
     const unused = observer.sessions().length === 0 ? lock : gap()?.unused;
-    return { verdict: 'unknown', why: `no holder of ${lock} sent ${method} ${path}`, ...(unused && { unused }) };
+    return {
+      verdict: 'unknown',
+      why: `no holder of ${lock} sent ${method} ${path}`,
+      ...(unused && { unused }),
+      caveats,
+    };
   }
 
   return {
@@ -98,22 +131,41 @@ export function requestClaim(check: CheckPaths, context: ClaimContext): LockClai
     statement: `nobody sends ${method} ${path} without holding ${lock}`,
     lockNeededFor: () => undefined,
     onTransaction: locks.onTransaction,
+    exposure,
     onCall,
+    onService: service.onChange,
     gap,
     finding,
   };
 }
 
-type NamedTurns = [lock: string, turns: LockTurns];
+/** @returns a caveat unless the request surely came from a holder. */
+function lookalikeCaveat(
+  { method, path, lock }: CheckPaths,
+  call: SentCall,
+  like: (needed: string) => NamedTurns[],
+  observer: TransactionObserver,
+): Caveat | undefined {
+  const fitting = like(fillPattern(lock, looseItemsIn(call.path, path) ?? []));
+  const own = holdersOf(fitting).find(({ session }) => call.sessions.includes(session));
+  if (own && !senderDoubt(call, own, fitting, observer)) return undefined;
+  return {
+    text: `The service got ${call.method} ${call.path} from a client that may not have held ${lock}. The check doesn't match it, but a real service may treat it as ${method} ${path}`,
+  };
+}
+
+function holdersOf(locks: readonly NamedTurns[]): { session: string; lock: string }[] {
+  return locks.flatMap(([lock, turns]) => turns.holders().map(({ session }) => ({ session, lock })));
+}
 
 /** Follows every lock that fits the pattern. */
-function watchedLocks(pattern: string, { observer, journal }: ClaimContext) {
+function watchedLocks(pattern: string, { observer, journal }: ClaimContext, exposure: Exposure) {
   const all = new Map<string, LockTurns>();
   let wasHeld = false;
   let hasChangedHands = false;
   const coverage = { onHeld: () => void (wasHeld = true), onHandover: () => void (hasChangedHands = true) };
   const watch = (name: string, held: readonly Ephemeral[]): void =>
-    void all.set(name, lockTurns(name, held, { observer, journal, coverage }));
+    void all.set(name, lockTurns(name, held, { observer, journal, coverage, exposure }));
   for (const name of observer.locksLike(pattern)) watch(name, observer.holdingsOf(name));
   return {
     onTransaction(proposal: Proposal): void {
@@ -121,7 +173,9 @@ function watchedLocks(pattern: string, { observer, journal }: ClaimContext) {
         for (const name of observer.locksLike(pattern)) if (!all.has(name)) watch(name, []);
       for (const turns of all.values()) turns.onTransaction(proposal);
     },
-    like: (needed: string): NamedTurns[] => [...all].filter(([name]) => fitsPattern(name, needed)),
+    /** An item that is escaped in a URL may not be in the name of its lock. */
+    like: (needed: string): NamedTurns[] =>
+      [...all].filter(([name]) => fitsPattern(name, needed) || fitsPattern(name, decodePath(needed))),
     /** Otherwise the check probably names the wrong lock. A backend may be finishing work from an earlier test. */
     wasUsed: (): boolean => wasHeld || observer.lostLocks.all().some((name) => fitsPattern(name, pattern)),
     hasChangedHands: (): boolean => hasChangedHands,
@@ -143,23 +197,13 @@ function describe(
   sender: string | undefined,
   holder: Ephemeral | undefined,
   loss: Loss | undefined,
-  { nameOf, endOf }: TransactionObserver,
+  observer: TransactionObserver,
 ): string {
-  const cause = loss && (endOf(loss.session) === 'expired' ? 'its session expired' : 'its znode was deleted');
+  const { nameOf } = observer;
+  const cause = loss && describeLoss(loss.session, observer);
   if (sender === undefined)
     return `while nobody held it${loss ? `, after ${nameOf(loss.session)} had lost it (${cause})` : ''}`;
   const rival = holder ? `while ${nameOf(holder.session)} held it` : '';
   if (!loss) return `by ${nameOf(sender)} ${rival || 'while nobody held it'}`;
   return `by ${nameOf(sender)} after it had lost the lock (${cause})${rival && `, ${rival}`}`;
-}
-
-/** @returns a note if the request may as well have come from a client that had lost the lock. */
-function doubtAbout(call: SentCall, locks: readonly NamedTurns[], { nameOf }: TransactionObserver): string | undefined {
-  for (const [lock, turns] of locks) {
-    const [holder] = turns.holders();
-    const loser = lossBehind(call.sessions, [[lock, turns]])?.session;
-    if (!holder || loser === undefined || nameOf(loser) === nameOf(holder.session)) continue;
-    return `The check can't tell whether ${call.method} ${call.path} came from ${nameOf(holder.session)}, which held ${lock}, or from ${nameOf(loser)}, which had lost it. Send the client's name in the header Zootrope-Client`;
-  }
-  return undefined;
 }

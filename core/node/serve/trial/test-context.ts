@@ -23,6 +23,14 @@ export interface ServiceCall {
   pid?: number | undefined;
 }
 
+/** What keeps a check from seeing the requests that the app would send next. */
+export interface ServiceState {
+  /** A request that has no answer yet, as in `POST /charges`. */
+  unanswered?: string | undefined;
+  /** Whether a fault has closed the service's port. */
+  isDown: boolean;
+}
+
 export interface RequestEvent {
   atMs: number;
   /** Follows the service's name: `gets POST /charges`. */

@@ -15,6 +15,12 @@ import type { Journal } from './journal.ts';
 import { pathHistory, recentPaths } from './path-history.ts';
 import { fitsPattern, starsIn } from './path-pattern.ts';
 
+export interface LockContender {
+  lock: string;
+  session: string;
+  isHolder: boolean;
+}
+
 /** Learns from an ensemble's transactions who its clients are, and which of them holds which lock. */
 export type TransactionObserver = ReturnType<typeof transactionObserver>;
 
@@ -23,6 +29,7 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
   let inheritedLocks: readonly string[] = [];
   const paths = pathHistory();
   const refused = new Set<string>();
+  const away = new Set<string>();
   const roster = clientRoster();
   const readers = curatorReaders();
   const timeouts = new Map<string, SessionTimeouts>();
@@ -49,13 +56,15 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
     /** Begins a new test: keeps only the sessions and ephemerals that still exist. */
     restart(nowMs: number): void {
       for (const session of roster.sessions().filter(roster.endOf))
-        for (const table of [timeouts, lastServers, cutOffServers, refused]) table.delete(session);
+        for (const table of [timeouts, lastServers, cutOffServers, refused, away]) table.delete(session);
       roster.forgetEnded();
       readers.forgetDeleted();
       log = withoutHistory(log, timeouts, nowMs);
       inheritedLocks = locks.heldLocks();
     },
     knowsOfExpiry: (session: string): boolean => refused.has(session),
+    /** Whether its client dropped the connection while the session was alive, and has not come back. */
+    isAway: (session: string): boolean => away.has(session),
     onRequest(session: string, request: Request): void {
       const name = announcedName(request);
       if (name !== undefined) roster.announce(session, name);
@@ -73,6 +82,7 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
       }
     },
     onHandshake(session: string, granted: SessionTimeouts, server: string): void {
+      away.delete(session);
       if (granted.grantedMs > 0) {
         roster.open(session);
         // A client that reconnects may ask only for what it was granted.
@@ -88,6 +98,7 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
     onDisconnected(session: string): void {
       if (roster.endOf(session) !== undefined || !timeouts.has(session)) return;
       roster.depart(session);
+      away.add(session);
       journal.add({ type: 'disconnected', session });
     },
     add({ header: { zxid, timeMs: atMs, session }, txn, asker }: Proposal): void {
@@ -136,6 +147,13 @@ function lockQueries(log: () => EphemeralTracker) {
   return {
     incidentAt,
     heldLocks,
+    /** Everybody who holds a lock or waits for one. */
+    contenders: (): LockContender[] =>
+      incidents().flatMap(({ path: lock, holdings, queue }) => {
+        const held = new Set(holdings.map(({ ephemeral }) => ephemeral.path));
+        const present = queue.ephemerals.filter(({ toMs }) => toMs === undefined);
+        return present.map(({ session, path }) => ({ lock, session, isHolder: held.has(path) }));
+      }),
     /** The session that has waited longest for a lock. */
     nextInLine: (lock: string) =>
       incidentAt(lock)?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)

@@ -12,7 +12,7 @@ import { emptyLane, type Figure, type Lane, type Span } from '../../../pictures/
 import type { Cluster } from '../serve.ts';
 import { fitsPattern } from './path-pattern.ts';
 import { trialStory, type TrialStory } from './trial-story.ts';
-import { cutOffNote, type Trial } from './trial.ts';
+import { cutOffNote, notesOn, trialOutcome, type Trial } from './trial.ts';
 
 interface TrialIncident {
   named: NamedIncident;
@@ -121,11 +121,18 @@ export function trialIncident(trial: Trial<Cluster>): TrialIncident | undefined 
     headline.text = `The service got ${call.method} ${call.path} from a client without the lock. ${headline.text}`;
   const cutOff = incident.lost && cutOffNote(incident.lost.ephemeral.session, trial);
   if (cutOff) headline.text += ` ${cutOff}.`;
+  if (all.length === 0) for (const doubt of doubtsAbout(trial)) headline.text += ` ${doubt}.`;
   const notes = plan.all.flatMap(({ fault, atMs }) =>
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );
   const history = { queues, fromMs: 0, toMs: nowMs(), transactions: 0, gaps: [], notes };
   return { named: { incident, nameOf, headline, aftermath }, history };
+}
+
+/** A picture without harm would otherwise pass for proof that the checks hold. */
+function doubtsAbout(trial: Trial<Cluster>): string[] {
+  const { claims } = trialOutcome(trial);
+  return [...claims.flatMap(({ why }) => (why === undefined ? [] : `Not tested: ${why}`)), ...notesOn(claims)];
 }
 
 function forcedExpiry({ path, lost, successor }: Incident, nameOf: NameOf, aftermath: Aftermath | undefined): Headline {

@@ -24,10 +24,11 @@ import {
   stepsPage,
   withGuess,
   type ExcerptSize,
+  type ShownVerdict,
   type TrialStep,
 } from './trial-steps.ts';
 import { trialStory, type TrialStory } from './trial-story.ts';
-import type { Trial } from './trial.ts';
+import { notesOn, type Trial } from './trial.ts';
 
 interface Source {
   trial: Trial<Cluster>;
@@ -54,14 +55,14 @@ const contextSchema = v.object({
   service: v.optional(v.object({ name: v.string(), events: v.array(serviceEvent) })),
 });
 
-/** @param why the verdict's. @throws {UsageError} if the context, which may come over HTTP, has another shape. */
-export function trialReport(trial: Trial<Cluster>, why: string, context: TestContext): TrialReport {
+/** @throws {UsageError} if the context, which may come over HTTP, has another shape. */
+export function trialReport(trial: Trial<Cluster>, verdict: ShownVerdict, context: TestContext): TrialReport {
   if (!v.is(contextSchema, context))
     throw new UsageError('a figure needs the start of its test, such as {"startedAtMs": 1700000000000}');
   const source = sourceOf(trial, context);
   if (source.story.events.length === 0) return { notes: [] };
   const title = titleOf(source);
-  const claims = outcomesOf(source, why, context);
+  const claims = outcomesOf(source, verdict, context);
   const picture = { ...diagramOf(source, context, pictureExcerpt).sequence, claims };
   const { sequence, steps } = diagramOf(source, context, pageExcerpt);
   return {
@@ -109,12 +110,17 @@ function titleOf({
   return `${write} after ${isLost(former) ? 'losing' : 'releasing'} ${lock}`;
 }
 
-function outcomesOf({ trial, story }: Source, why: string, { failure }: TestContext): SequenceOutcome[] {
-  const reasons = why === '' ? [] : why.split('\n').slice(0, 6);
+function outcomesOf(
+  { trial, story }: Source,
+  { why, claims }: ShownVerdict,
+  { failure }: TestContext,
+): SequenceOutcome[] {
+  const reasons = (why === '' ? notesOn(claims) : why.split('\n')).slice(0, 6);
   const lines = reasons.map((reason) => `${reason}.`);
   if (failure !== undefined && story.lock === undefined)
     lines.unshift(failure, ...(why === '' && trial.claims.length > 0 ? ['No lock check is broken.'] : []));
-  return lines.map((text, at) => ({ text, look: at === 0 ? 'harm' : 'plain' }));
+  const hasFailed = why !== '' || failure !== undefined;
+  return lines.map((text, at) => ({ text, look: at === 0 && hasFailed ? 'harm' : 'plain' }));
 }
 
 function diagramOf(

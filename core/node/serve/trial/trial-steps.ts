@@ -8,8 +8,9 @@ import { capitalize } from '../../../text/sentence.ts';
 import { steppablePage } from '../../docs/steppable-page.ts';
 import type { Cluster } from '../serve.ts';
 import type { CalledEvent, TrialEvent } from './journal.ts';
+import type { TrialDetails } from './outcome.ts';
 import { trialStory, type TrialStory } from './trial-story.ts';
-import type { Trial } from './trial.ts';
+import { notesOn, type Trial } from './trial.ts';
 
 const server = 'ZooKeeper';
 
@@ -24,8 +25,11 @@ export interface TrialStep {
   row: SequenceRow;
 }
 
-/** @param why the verdict's. @returns an HTML page; undefined if no client connected. */
-export function trialStepsPage(trial: Trial<Cluster>, why: string): string | undefined {
+/** As much of a verdict as its pictures show. */
+export type ShownVerdict = Pick<TrialDetails, 'claims'> & { why: string };
+
+/** @returns an HTML page; undefined if no client connected. */
+export function trialStepsPage(trial: Trial<Cluster>, { why, claims }: ShownVerdict): string | undefined {
   const story = trialStory(trial);
   const { events, lock } = story;
   if (events.length === 0) return undefined;
@@ -41,7 +45,8 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
     lock === undefined
       ? 'Clients and faults'
       : `A ${story.harmful[0]?.type === 'called' ? 'request' : 'write'} without ${lock}`;
-  return stepsPage(sequence, steps, title, why && `${why.replaceAll('\n', '. ')}.`);
+  const reasons = why === '' ? notesOn(claims) : why.split('\n');
+  return stepsPage(sequence, steps, title, reasons.map((reason) => `${reason}.`).join(' '));
 }
 
 export function columnOf({ session }: TrialEvent, { observer }: Trial<Cluster>): string {

@@ -57,6 +57,17 @@ export function attemptHarm(run: ProgramRun): string | undefined {
   return brokenIn(run) ?? (hasFailed ? `it ${describeExit(ended)}` : undefined);
 }
 
+/** Whether the fault came while its target had work to do: it held a lock, waited for one, or was writing. */
+export function hasFaultHit({ trial: { plan } }: ProgramRun): boolean {
+  const isBusy = plan.strikes.some(({ contenders, isDuringWrite }) => isDuringWrite || contenders.length > 0);
+  return isBusy && plan.statuses().every(({ note }) => note === undefined);
+}
+
+/** @returns what a check allowed, although it may be a mistake. */
+export function doubtIn({ trial }: ProgramRun): string | undefined {
+  return trial.claims.flatMap(({ finding }) => finding().caveats)[0]?.text;
+}
+
 /** @returns how a program ended, to follow its name. */
 export function describeExit({ exit, signal, isLate, tookMs, lastLine }: ProgramExit): string {
   const early = exit === null ? `was ended by ${signal}` : `ended with status ${exit}`;

@@ -7,7 +7,7 @@
  * A turn lasts as long as the first connection, so it ends even if its worker is killed.
  */
 import type { TestReview, TestVerdict } from '../start-ensemble.ts';
-import type { ServiceCall, TestContext, TrialReport } from '../trial/test-context.ts';
+import type { ServiceCall, ServiceState, TestContext, TrialReport } from '../trial/test-context.ts';
 
 export const turnsPath = '/turns';
 export const versionHeader = 'zootrope-version';
@@ -26,6 +26,7 @@ export interface TurnCalls {
   fault(text: string): Promise<number>;
   heal(fault: number): Promise<void>;
   called(call: ServiceCall): Promise<void>;
+  serviceChanged(state: ServiceState): Promise<void>;
   verdict(): Promise<TestVerdict>;
   close(): Promise<void>;
   review(): Promise<TestReview>;

@@ -73,6 +73,7 @@ function turnCalls(restart: (checks: readonly string[]) => Trial, onPassed: () =
     fault: async (text) => faults.push(await ensemble().zoo.fault(text)) - 1,
     heal: async (fault) => faults[fault]?.heal(),
     called: (call) => ensemble().called(call),
+    serviceChanged: (state) => ensemble().serviceChanged(state),
     verdict: () => ensemble().zoo.verdict(),
     close: () => ensemble().zoo.close(),
     review: () => ensemble().review(),

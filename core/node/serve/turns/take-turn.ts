@@ -79,6 +79,7 @@ function remoteEnsemble(connectString: string, call: Call): OpenEnsemble {
   return {
     zoo,
     called: (request) => call('called', request),
+    serviceChanged: (state) => call('serviceChanged', state),
     review: () => call('review'),
     draw: (context) => call('draw', context),
   };

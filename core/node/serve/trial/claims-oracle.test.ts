@@ -1,0 +1,27 @@
+import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../../e2e/suite/sampled.ts';
+import { damages, judgeStory, type Damage, type JudgedStory, type Work } from './fixtures/lock-story.ts';
+
+async function judgeAll(work: Work, runs: number, damage?: Damage): Promise<JudgedStory[]> {
+  const judged: JudgedStory[] = [];
+  for (let seed = 1; seed <= sampled(runs); seed++) judged.push(await judgeStory(work, seed, damage));
+  return judged;
+}
+
+const isFalse = ({ truth, said }: JudgedStory): boolean => said !== "can't tell" && said !== truth;
+
+describe.each<Work>(['writes', 'requests'])('a check of %s', (work) => {
+  test('tells the truth about whole runs', async () => {
+    const judged = await judgeAll(work, 1000);
+    expect(new Set(judged.map(({ said }) => said))).toContain('held');
+    expect(new Set(judged.map(({ said }) => said))).toContain('broke');
+    expect(judged.filter(isFalse)).toEqual([]);
+    // On an ensemble of its own, a late write while nobody holds the lock is allowed, with a note.
+    const isAllowed = ({ truth, story }: JudgedStory): boolean => truth === 'broke' && story.includes('nobody held it');
+    expect(judged.filter((run) => run.said === "can't tell" && !isAllowed(run))).toEqual([]);
+  });
+
+  test.each(damages)('never says the opposite of the truth: %s', async (damage) => {
+    expect((await judgeAll(work, 1000 / damages.length, damage)).filter(isFalse)).toEqual([]);
+  });
+});

@@ -1,0 +1,27 @@
+import type { Caveat } from './claim.ts';
+import type { Exposure } from './exposure.ts';
+import type { ServiceState } from './test-context.ts';
+
+/** Follows what may keep the app's next request from reaching the check. */
+export function serviceWatch(exposure: Exposure) {
+  let state: ServiceState = { isDown: false };
+  let wasDownAfterLoss = false;
+  const isDownAfterLoss = (): boolean => state.isDown && exposure.losses.length > 0;
+  return {
+    onChange(next: ServiceState): void {
+      wasDownAfterLoss ||= isDownAfterLoss();
+      state = next;
+      exposure.onActivity();
+    },
+    caveat(): Caveat | undefined {
+      if (state.unanswered !== undefined)
+        return {
+          text: `The run ended while ${state.unanswered} had no answer, so its check didn't see what the app does next. Wait for the app to finish`,
+        };
+      if (!wasDownAfterLoss && !isDownAfterLoss()) return undefined;
+      return {
+        text: `The service was down after the lock was lost, and the check can't see the requests that it refused. Use "fails 100 % of calls" instead of "kill"`,
+      };
+    },
+  };
+}
