@@ -39,7 +39,7 @@ test('a fault that found the program idle is not tested', () => {
 test('a write that the check only allowed gets no tick', () => {
   const lucky = { ...paused('2 s', 0), note: 'ana wrote /report without /lock' };
   expect(resultLines(lucky, false)).toEqual([`? 0 of 3 broken  ${lucky.fault}`, `    ${lucky.note}`]);
-  expect(summaryOf([lucky], [])[0]).toContain('may only have been lucky');
+  expect(summaryOf([lucky], [])[0]).toContain('1 fault, marked ?, led to a suspicious write');
 });
 
 test('where a pause gets too long is a range', () => {

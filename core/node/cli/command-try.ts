@@ -165,7 +165,7 @@ export function summaryOf(all: readonly FaultResult[], untried: readonly string[
   const more = (count: number): string => `${count} more ${count === 1 ? 'was' : 'were'}`;
   const sentences = [
     findingOf(tried),
-    doubtful > 0 && `After ${counted(doubtful, 'faults')}, marked ?, it may only have been lucky.`,
+    doubtful > 0 && `${counted(doubtful, 'faults')}, marked ?, led to a suspicious write.`,
     tried.length > 0 && tried.length < all.length && `${more(all.length - tried.length)} not tested.`,
     untried.length > 0 && `Stopped early: ${more(untried.length)} not tried.`,
   ];
