@@ -68,7 +68,7 @@ test.each([
     02:10:00 ana makes /result
     + leaves /jobs/x
     02:20:00 ben leaves /jobs/x`,
-    /^Every holder of \/jobs\/x released it; no session expired\. The logs end at \S+ 02:20:00 UTC\.$/,
+    /^Every holder of \/jobs\/x released it; no session expired while it was in line\. The logs end at \S+ 02:20:00 UTC\.$/,
   ],
   [
     'a client waits for a znode that it left behind',

@@ -35,7 +35,7 @@ test.each([
 ])('%s makes the writer’s own reader wait for a queued writer', (_, writer, reader) => {
   expect(read(downgrade(writer, `${reader}0000000002`))).toEqual({
     held: 'ana 1-4, ben 4-13, ana 13-20',
-    says: 'Every holder of /rw released it; no session expired. The logs end at 2026-12-17 02:00:20 UTC.',
+    says: 'Every holder of /rw released it; no session expired while it was in line. The logs end at 2026-12-17 02:00:20 UTC.',
   });
 });
 
@@ -67,7 +67,7 @@ test.each([
 test('since Curator 5.5, the next writer waits for a downgraded lock', () => {
   expect(read(downgrade('a__WRIT__', 'c__READ__0000000000', ['ana', 'ben']))).toEqual({
     held: 'ana 1-4, ana 3-13, ben 13-20',
-    says: 'Every holder of /rw released it; no session expired. The logs end at 2026-12-17 02:00:20 UTC.',
+    says: 'Every holder of /rw released it; no session expired while it was in line. The logs end at 2026-12-17 02:00:20 UTC.',
   });
 });
 

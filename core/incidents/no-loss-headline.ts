@@ -136,7 +136,7 @@ function lockHeadline(incident: Incident, options: NarrationOptions): Headline {
   if (period !== '' || overlaps.length > 0) return { text: `Nobody lost ${path}${period}.${endText(options)}`, topic };
   // Of a very long queue, waiters that expired long ago are forgotten.
   const isQuiet = !queue.cutAt && !queue.ephemerals.some(({ end }) => end === 'expired');
-  const text = `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`;
+  const text = `Every holder of ${path} released it; no session expired ${isQuiet ? 'while it was in line' : 'while it held the lock'}.`;
   return { text: `${text}${endText(options)}`, topic };
 }
 
