@@ -14,7 +14,7 @@ import {
   messageFaultKinds,
   partiesOf,
 } from '../simulator/scenario/faults.ts';
-import { serviceFaults } from './calls/service/added-faults.ts';
+import { serviceFaults } from '../authoring/language/parse/script.ts';
 import {
   inDesign,
   inEnsemble,

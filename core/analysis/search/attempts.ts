@@ -1,7 +1,7 @@
 import type { Finding } from '../check/verdict.ts';
 import type { Decision } from '../../simulator/scenario/decision.ts';
 import type { TraceRecord } from '../../trace/record.ts';
-import { decisionsOf, type Candidate } from './candidates.ts';
+import { decisionsOf, type Candidate, type SearchKind } from './candidates.ts';
 import { memoize } from '../../collections/memoize.ts';
 
 /** A run's verdict and its records. */
@@ -27,6 +27,7 @@ export function attempts(run: RunWithDecisions) {
   const calmShape = shapeOf(calm.records);
   const firsts = new Map<number, Candidate>();
   const count = { runs: 1, pairs: 0, unknown: 0, records: calm.records.length };
+  const kinds = new Set<SearchKind>();
   /** The second pass asks again for the longest fault at each moment. Records aren't kept: there may be millions in all. */
   const judge = memoize((faults: readonly Candidate[]) => {
     const { verdict, why, records } = run(faults.flatMap(decisionsOf), faults);
@@ -38,10 +39,13 @@ export function attempts(run: RunWithDecisions) {
     calm,
     calmShape,
     count,
+    /** Those of the faults that have been run. */
+    kinds,
     /** One harmless fault for each distinct shape: the candidates for the first of two faults. */
     firsts: () => [...firsts.values()],
     of(faults: readonly Candidate[]): AttemptResult {
       count.runs++;
+      for (const { kind } of faults) kinds.add(kind);
       if (faults.length > 1) count.pairs++;
       const { verdict, why, length, shape } = judge(faults);
       count.records += length;

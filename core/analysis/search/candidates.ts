@@ -12,6 +12,14 @@ import {
 export const searchKinds = ['drop', 'delay', 'partition', 'pause', 'kill'] as const;
 export type SearchKind = (typeof searchKinds)[number];
 
+export const kindNames: Readonly<Record<SearchKind, string>> = {
+  drop: 'lost messages',
+  delay: 'late messages',
+  partition: 'partitions',
+  pause: 'freezes',
+  kill: 'restarts',
+};
+
 /** A fault that heals. A killed process is restarted with what it had on its disk. */
 export interface Candidate<Kind extends string = SearchKind> {
   kind: Kind;

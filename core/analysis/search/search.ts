@@ -16,6 +16,8 @@ export interface SearchReport {
   /** How many runs the check couldn't judge. */
   unknown: number;
   tried: readonly { kind: SearchKind; moments: number }[];
+  /** The kinds of fault that have been run. A search that ends early may not reach all that have moments. */
+  kinds: readonly SearchKind[];
   /** How far the search is, from 0 to 1. */
   part: number;
   /** Every moment has had one fault of each kind. What was found by then is usually the final answer. */
@@ -55,7 +57,8 @@ export function* search(
     const { runs, pairs, unknown, records } = attempts.count;
     const found = [...best.values()].sort((a, b) => bySize(a.faults, b.faults));
     const part = Math.min(1, records / limits.records);
-    return { calm: attempts.calm, found, runs, pairs, unknown, tried, part, isFirstPassDone, isDone };
+    const kinds = searchKinds.filter((kind) => attempts.kinds.has(kind));
+    return { calm: attempts.calm, found, runs, pairs, unknown, tried, kinds, part, isFirstPassDone, isDone };
   }
 
   /** @returns whether all was tried. */

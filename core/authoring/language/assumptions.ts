@@ -34,7 +34,7 @@ import { overloadDefaults } from './build/overload-defaults.ts';
 import { sentenceAbout, tokenCheckFor } from './judge/remedies.ts';
 import type { Action } from './parse/actions.ts';
 import { parseText } from './parse/parse-text.ts';
-import { isAboutRecovery, type Script } from './parse/script.ts';
+import { hasFault, isAboutRecovery, type Script } from './parse/script.ts';
 import type { Client } from './parse/services.ts';
 import { formatTime, tokenize } from './parse/tokens.ts';
 import type { TextRun } from './run.ts';
@@ -80,7 +80,7 @@ export function assumptionsOf(text: string, played: TextRun): Assumption[] {
         servers,
         modelRules,
       ];
-  return [clientVersion, ...topics, wholeRun]
+  return [clientVersion, ...topics, calm, wholeRun]
     .flatMap((topic) => topic(context))
     .flatMap((found) => found || [])
     .map(({ says, text, alternative }) => {
@@ -510,6 +510,11 @@ function modelRules({ clients, resources, played, faults, setup }: Context): Fou
 }
 
 /** No sentence sets the end of a run: `show` sets only that of its figure. */
+/** Most harm needs a fault, so a verdict without one says little. */
+function calm({ played }: Context): Found {
+  return [!hasFault(played.script) && { says: 'no fault' }];
+}
+
 function wholeRun(context: Context): Found {
   const {
     played: { run, figure },

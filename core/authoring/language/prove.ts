@@ -1,5 +1,6 @@
 import { parse, run, type Simulate, type TextRun } from './index.ts';
 import { type Coverage, coverageOf } from './judge/untested.ts';
+import type { LineWarning } from './parse/script.ts';
 
 /** The result of an `expect` line, or of a fault that never triggers. */
 interface LineResult {
@@ -47,13 +48,13 @@ export function prove(text: string, { seed = 7, seeds = 1, onSeed, ...options }:
   const hasNothingToCheck = script.expects.length + script.faults.length === 0;
   // Only one trace is in memory at a time: the others leave just their results, and the run that is kept comes last.
   const others = otherSeeds(hasNothingToCheck ? 0 : seeds - 1).map((other, done) => {
-    const { judged, idle } = runWith(done, { seed: other, draws: false });
-    return { seed: other, judged, idle };
+    const played = runWith(done, { seed: other, draws: false });
+    return { seed: other, judged: played.judged, idle: played.idle, caveats: coverageOf(played).caveats };
   });
   return proofOf(runWith(others.length, { seed }), seed, others);
 }
 
-type OtherRun = Pick<TextRun, 'judged' | 'idle'> & { seed: number };
+type OtherRun = Pick<TextRun, 'judged' | 'idle'> & Pick<Coverage, 'caveats'> & { seed: number };
 
 /** @param played the run of a valid text, simulated or real. */
 export function proofOf(played: TextRun, seed: number, others: readonly OtherRun[] = []): Proof {
@@ -69,5 +70,10 @@ export function proofOf(played: TextRun, seed: number, others: readonly OtherRun
     const message = 'What it waits for never happens.';
     return failed.length === 0 ? [] : [{ line, text: fault, holds: false, message, failed }];
   });
-  return { played, expected, idle, ...coverageOf(played) };
+  const coverage = coverageOf(played);
+  // What was at risk under one seed has been tested.
+  const isCommon = ({ line, code }: LineWarning) =>
+    code !== 'not-at-risk' ||
+    others.every(({ caveats }) => caveats.some((own) => own.line === line && own.code === code));
+  return { played, expected, idle, ...coverage, caveats: coverage.caveats.filter(isCommon) };
 }

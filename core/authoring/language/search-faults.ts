@@ -12,15 +12,18 @@ import { parse, run } from './index.ts';
 import { lagOf, spellingOf, type PlayedText } from './offer-faults.ts';
 import { formatFaultSentence } from './parse/convert-faults.ts';
 import type { FaultSentence } from './parse/faults.ts';
+import { SearchEvidence } from './search-evidence.ts';
 import { failureIn } from './search-goal.ts';
 
 /** The progress and result of a search so far. */
-export interface Broken extends Pick<SearchReport, 'runs' | 'pairs' | 'tried' | 'part' | 'isFirstPassDone' | 'isDone'> {
+export interface Broken extends Pick<SearchReport, 'runs' | 'pairs' | 'kinds' | 'part' | 'isFirstPassDone' | 'isDone'> {
   /** The text with the fault, if one breaks it, and the harm. */
   text?: string;
   harm?: string;
   /** The faults as sentences. */
   lines?: readonly string[];
+  /** If nothing breaks it: sentences on what that doesn't show. */
+  notes?: readonly string[];
 }
 
 type FaultsInText = Pick<Broken, 'text' | 'harm' | 'lines'>;
@@ -43,7 +46,23 @@ export function* breaking(text: string, known: readonly string[] = []): Generato
     const sample = sentenceOf(played, { ...fault, lastsMs: 1000 });
     return sample && isValid(formatFaultSentence(sample, 0, played.script)) ? sentenceOf(played, fault) : undefined;
   };
-  return yield* breakingWith(played, { endingOf, sentenceOf: validSentenceOf, limits: budget, known });
+  const evidence = new SearchEvidence(original);
+  const endingOf = (changed: string): RunEnding => {
+    const attempt = run(changed, { draws: false });
+    const why = failureIn(attempt);
+    if (why === undefined) evidence.addPass(attempt);
+    // A fault can take a text beyond a limit.
+    if (!attempt.run) return { verdict: 'unknown', records: [] };
+    const { records } = attempt.run.trace;
+    return why === undefined ? { verdict: 'holds', records } : { verdict: 'broken', why, records };
+  };
+  const steps = breakingWith(played, { endingOf, sentenceOf: validSentenceOf, limits: budget, known });
+  for (;;) {
+    const { value, done } = steps.next();
+    const broken = value.text === undefined ? { ...value, notes: evidence.notes(value.kinds) } : value;
+    if (done) return broken;
+    yield broken;
+  }
 }
 
 interface SearchRules {
@@ -68,12 +87,12 @@ export function* breakingWith(played: PlayedText, rules: SearchRules): Generator
   let inText: FaultsInText | undefined;
   for (;;) {
     const { value, done } = steps.next();
-    const { runs, pairs, tried, part, isFirstPassDone, isDone, found } = value;
+    const { runs, pairs, kinds, part, isFirstPassDone, isDone, found } = value;
     const plainest = plainestOf(found);
     const isOver = done || (rules.isFrugal && plainest?.faults.length === 1 && plainest.faults[0]!.kind === 'drop');
     if (rules.isFrugal && !isOver) continue;
     if (plainest && plainest !== best) inText = addFaults(played, (best = plainest), rules) ?? inText;
-    const broken = { runs, pairs, tried, part, isFirstPassDone, isDone, ...inText };
+    const broken = { runs, pairs, kinds, part, isFirstPassDone, isDone, ...inText };
     if (isOver) return broken;
     yield broken;
   }
@@ -93,15 +112,6 @@ function plainestOf(found: readonly Counterexample[]): Counterexample | undefine
 }
 
 const withLines = ({ text }: PlayedText, lines: readonly string[]): string => [text.trimEnd(), ...lines].join('\n');
-
-function endingOf(text: string): RunEnding {
-  const played = run(text, { draws: false });
-  // A fault can take a text beyond a limit.
-  if (!played.run) return { verdict: 'unknown', records: [] };
-  const why = failureIn(played);
-  const { records } = played.run.trace;
-  return why === undefined ? { verdict: 'holds', records } : { verdict: 'broken', why, records };
-}
 
 /** @returns undefined for a fault that isn't tried. No sentence says what a paused process handles first. */
 function sentenceOf(

@@ -41,13 +41,19 @@ function roleOf(claim: Assertion, permits: number): 'harm' | 'symptom' | 'requir
   return claim.least >= (harmful ?? Infinity) ? 'harm' : 'requirement';
 }
 
+/** @returns the answers that break a text, if its run decides them; undefined if no expectation says what matters. */
+export function apparentFailuresIn({ script, judged = [], setup }: TextRun): TextRun['judged'] {
+  const roles = script.expects.map(({ claim }) => roleOf(claim, setup!.permits));
+  if (roles.every((role) => role === 'symptom')) return undefined;
+  return judged.filter(({ holds }, at) => roles[at] === (holds ? 'harm' : 'requirement'));
+}
+
 /** @returns how a valid text's run is broken, in a sentence. Without an expectation that says what matters, any harm counts. */
 export function failureIn(played: TextRun): string | undefined {
-  const { script, judged, run, setup } = played;
+  const { judged, run, setup } = played;
   if (!judged || !run || !setup) return undefined;
-  const roles = script.expects.map(({ claim }) => roleOf(claim, setup.permits));
-  if (roles.some((role) => role !== 'symptom')) {
-    const failures = judged.filter(({ holds }, at) => roles[at] === (holds ? 'harm' : 'requirement'));
+  const failures = apparentFailuresIn(played);
+  if (failures) {
     if (failures.length === 0) return undefined;
     const { undecided } = coverageOf(played);
     return failures.find(({ line }) => !undecided.includes(line))?.says;

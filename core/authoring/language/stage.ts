@@ -12,6 +12,9 @@ import { participantsOf } from './build/participants.ts';
 import { limitsOf } from './build/picture/lane-settings.ts';
 import { harmsOf } from './judge/harms.ts';
 import { occurrences } from './judge/occurrences.ts';
+import { coverageOf } from './judge/untested.ts';
+import { headlineOf } from './judge/verdict.ts';
+import { verdictOfCalls } from './own-code/calls-verdict.ts';
 import type { TextRun } from './run.ts';
 
 /** @returns the stage of a text's run; undefined for a text with diagnostics, which has no run. */
@@ -23,10 +26,8 @@ export function stageOfText(played: TextRun): Stage | undefined {
 }
 
 /** @param played a valid text's run. */
-export function sequenceOfText(
-  { run, setup, script, judged = [] }: TextRun,
-  notes: AuthorsWords['notes'] = script.notes,
-): Sequence {
+export function sequenceOfText(played: TextRun, notes: AuthorsWords['notes'] = played.script.notes): Sequence {
+  const { run, setup, script, judged = [] } = played;
   const verdict = judged.map(({ says }) => says).join(' ') || undefined;
   const { settings } = script;
   const participants = participantsOf(script);
@@ -38,6 +39,7 @@ export function sequenceOfText(
   return sequenceOf(stagedRunOfText({ run: run!, setup: setup! }), {
     notes,
     verdict,
+    doubt: doubtAbout(played),
     clockMs: settings.clockMs,
     untilMs: settings.showMs,
     unnamed,
@@ -45,6 +47,17 @@ export function sequenceOfText(
     settingsOf: (column) => limitsOf(column, participants, setup!),
     lockPath: setup!.paths?.length === 1 ? setup!.paths[0] : undefined,
   });
+}
+
+/** @returns the verdict, unless it is an all-clear that the run has earned. */
+function doubtAbout(played: TextRun): string | undefined {
+  if (played.run!.trace.header.ownCode) {
+    const { status, why } = verdictOfCalls(played);
+    return status === 'unknown' ? why : undefined;
+  }
+  const coverage = coverageOf(played);
+  const { is, says } = headlineOf(played, coverage)!;
+  return is === 'untrue' || coverage.untested.length + coverage.caveats.length > 0 ? says : undefined;
 }
 
 export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | 'setup'>>): Run {
@@ -75,9 +88,12 @@ export function annotateSteps(stage: Stage, played: TextRun): void {
 const mostNoted = 5;
 
 /** Adds each verdict's sentence to the step that decides it. One that only the whole run can confirm goes to the last. */
-function noteExpectations(stage: Stage, { script, judged = [], run, setup }: TextRun): void {
+function noteExpectations(stage: Stage, played: TextRun): void {
+  const { script, judged = [], run, setup } = played;
+  const { untested, undecided } = coverageOf(played);
   for (const [at, { holds, says, atMs = Infinity, failsAtMs = atMs }] of judged.entries()) {
-    const { claim } = script.expects[at]!;
+    const { line, claim } = script.expects[at]!;
+    if (undecided.includes(line)) continue;
     const needsWholeRun = 'how' in claim ? claim.how !== 'ever' : claim.least === 0;
     const decidedMs = !holds ? failsAtMs : needsWholeRun ? Infinity : atMs;
     note(stage, decidedMs, says);
@@ -86,6 +102,7 @@ function noteExpectations(stage: Stage, { script, judged = [], run, setup }: Tex
     for (const later of counted.filter((occurrence) => occurrence.atMs > decidedMs))
       note(stage, later.atMs, run!.capitalize(`${later.says}, at ${run!.instant(later.atMs)}.`));
   }
+  if (untested[0]) note(stage, Infinity, `Not tested. ${untested[0].says}`);
 }
 
 function note(stage: Stage, atMs: number, sentence: string): void {

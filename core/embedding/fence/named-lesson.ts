@@ -10,13 +10,15 @@ import { type Choices, draw, play, verdicts } from '../../../lessons/kit/run.ts'
 import type { Trace } from '../../trace/record.ts';
 import { type Catalog, findModel } from './catalog.ts';
 import { type FenceSpec, harmExpectation, misspeltSetting, SettingError, withSetting } from './figure-spec.ts';
+import { lessonCoverage } from './lesson-coverage.ts';
 import { lessonRun } from './lesson-run.ts';
 import { primerNamed, withShownPresses } from './primer-runs.ts';
+import type { Coverage } from '../../authoring/language/judge/untested.ts';
 import type { Proof } from '../../authoring/language/prove.ts';
 import type { ResolvedRun } from './resolved-run.ts';
 
 /** The run of the lesson that a figure names. */
-export interface NamedLesson {
+export interface NamedLesson extends Coverage {
   run: ResolvedRun;
   /** Its outcome, in a sentence. */
   says: string;
@@ -69,7 +71,11 @@ export function playLesson(catalog: Catalog, spec: FenceSpec): NamedLesson {
       return others.flatMap((other, at) => (other.isHarmed === outcomes[at]!.isHarmed ? [] : other.says));
     });
   const descriptions = outcomes.map((outcome) => outcome.says);
-  return { run: lessonRun(catalog, model, choices, trace, rename), says, isHarmed, descriptions, opposites, expected };
+  const run = lessonRun(catalog, model, choices, trace, rename);
+  const clearLines = isHarmed ? [] : expected.filter(({ holds }) => holds).map((claim) => claim.line);
+  const lines = { faults: spec.settings.do?.line, clear: clearLines, expectsNoHarm: own.length > 0 };
+  const coverage = rename(lessonCoverage(model, choices, trace, lines));
+  return { run, says, isHarmed, descriptions, opposites, expected, ...coverage };
 }
 
 /** Each way in which a release may have described the model's runs. Up to 0.7.0, no heading spoke of undone work. */

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { untestedVerdict, verdictOfCalls } from '../../authoring/language/own-code/calls-verdict.ts';
+import { retryAfterCaution, riskCautions } from '../../authoring/language/own-code/cautions.ts';
 import { judgeCalls, withOwnCode } from '../../authoring/language/own-code/play-calls.ts';
 import { storyOf } from '../../authoring/language/own-code/story.ts';
 import type { TextRun } from '../../authoring/language/run.ts';
@@ -31,6 +32,8 @@ export interface CallsResult {
 
 export interface LoggedRun extends TextRun {
   requests: readonly ServiceRequest[];
+  /** The status of an answer in which the code looked for a `Retry-After` that wasn't there. */
+  lackedRetryAfter?: number | undefined;
 }
 
 interface Additions {
@@ -38,18 +41,28 @@ interface Additions {
   notTested?: string | undefined;
   fault?: string | undefined;
   remark?: string;
+  /** What limits the worth of a run that holds. */
+  cautions?: readonly string[];
 }
 
 export function resultOf(
   given: LoggedRun,
-  { notTested: says, fault, remark = '' }: Additions = {},
+  { notTested: says, fault, remark = '', cautions = riskCautions(given) }: Additions = {},
 ): CallsResult & RequestList {
   const played = says === undefined ? given : judgeCalls(withOwnCode(given.run!.trace, { untested: [{ says }] }));
   const { trace } = played.run!;
   const { status, why } = verdictOfCalls(played);
   const cause = fault === undefined ? remark : `The search added “${fault.replace('\n', '” and “')}”. ${remark}`;
   const figure = () => callsPage(played);
-  const facts = { status, why: `${why} ${cause}`.trim(), story: storyOf(played), ...(fault && { fault }), figure };
+  const header = status === 'unknown' ? undefined : retryAfterCaution(played, given.lackedRetryAfter);
+  const sentences = [why, cause.trim(), ...(status === 'holds' ? cautions : []), header];
+  const facts = {
+    status,
+    why: sentences.filter(Boolean).join(' '),
+    story: storyOf(played),
+    ...(fault && { fault }),
+    figure,
+  };
   return completed(facts, () => writeTrace(trace), given.requests);
 }
 

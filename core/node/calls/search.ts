@@ -40,7 +40,12 @@ export async function searchCalls(
 ): Promise<CallsResult & RequestList> {
   const asWritten = resultOf(calm, { remark });
   if (asWritten.status === 'broken' || calm.cut || whySpoiled(calm.run!.trace)) return asWritten;
-  let found: Findings = await searchFaults(calm as PlayedText, (changed) => runText(changed, { isFinal: false }));
+  let { lackedRetryAfter } = calm;
+  let found: Findings = await searchFaults(calm as PlayedText, async (changed) => {
+    const played = await runText(changed, { isFinal: false });
+    lackedRetryAfter ??= played.lackedRetryAfter;
+    return played;
+  });
   if (!found.lines && variesLoss) found = await searchLosses(calm as PlayedText, found, runText);
   const { lines, lostAs, mayBeShorter } = found;
   if (lines) {
@@ -59,7 +64,8 @@ export async function searchCalls(
   if (found.judged.length === 0 && asWritten.holds)
     return resultOf(calm, { notTested: 'The search found no fault to try.' });
   const caveat = found.caveat && !fetchTimeoutIn(calm) ? ` With lostAs: 'stall', ${found.caveat}` : '';
-  return resultOf(calm, { remark: `${remark} ${describeTried(found)}${caveat}`.trim() });
+  const tried = describeTried(found, variesLoss);
+  return resultOf({ ...calm, lackedRetryAfter }, { remark: `${remark} ${tried}${caveat}`.trim(), cautions: [] });
 }
 
 const withLines = ({ text }: { text: string }, lines: readonly string[]): string =>
@@ -90,7 +96,10 @@ async function searchLosses(calm: PlayedText, before: CallsSearch, runText: RunT
   return { ...found, ...unfinished };
 }
 
-function describeTried({ judged, unjudged }: CallsSearch): string {
+const lossKinds: readonly string[] = ['reset', 'stall', 'cut'];
+
+/** @param variesLoss false if the test has ruled out the other ways to lose a message. */
+function describeTried({ judged, unjudged }: CallsSearch, variesLoss: boolean): string {
   const singles = judged.filter((faults) => faults.length === 1).flat();
   const nouns = {
     drop: 'lost messages',
@@ -109,5 +118,10 @@ function describeTried({ judged, unjudged }: CallsSearch): string {
   if (judged.length > singles.length) kinds.push(`${counted(judged.length - singles.length, 'pairs')} of faults`);
   const rest = unjudged > 0 ? ` It couldn’t judge ${counted(unjudged, 'more runs')}.` : '';
   if (kinds.length === 0) return '';
-  return `That run had no added faults. The search tried ${formatList(kinds)}, and none breaks it.${rest}`;
+  const untried = Object.entries(nouns).flatMap(([kind, noun]) => {
+    const isTried = judged.some((faults) => faults.some(({ type }) => type === kind));
+    return isTried || (!variesLoss && lossKinds.includes(kind)) ? [] : noun;
+  });
+  const gap = untried.length > 0 ? ` Not tried: ${formatList(untried)}.` : '';
+  return `That run had no added faults. The search tried ${formatList(kinds)}, and none breaks it.${gap}${rest}`;
 }

@@ -59,7 +59,7 @@ export async function failsOrWarns(text: string, { holds, why }: CallsResult, ha
 /** @returns a warning if a verdict holds although its caller never reacted to a missing reply. */
 export async function waitingCallerIn({ why }: CallsResult): Promise<string | undefined> {
   const { callerStillWaits } = await import('./service/blind-spots.ts');
-  return why.endsWith(callerStillWaits) ? callerStillWaits : undefined;
+  return why.includes(callerStillWaits) ? callerStillWaits : undefined;
 }
 
 /** Whether the service got no request, and its text needs none, as with `expect at most 1 charge`. */

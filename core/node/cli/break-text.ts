@@ -1,7 +1,7 @@
 import { breaking, type Broken } from '../../authoring/language/search-faults.ts';
 import { failureIn } from '../../authoring/language/search-goal.ts';
 import { run } from '../../authoring/language/index.ts';
-import type { SearchKind } from '../../analysis/search/candidates.ts';
+import { kindNames } from '../../analysis/search/candidates.ts';
 import { formatCount } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import { diagnosticLines } from '../docs/report.ts';
@@ -44,31 +44,27 @@ async function breakText(file: string, content: string, { json, another = [], ..
     known.push(broken.harm);
     broken = await runSearch();
   }
-  const { runs = 1, isDone = true, harm = broken ? undefined : failureIn(played), lines = [] } = broken ?? {};
+  const { runs = 1, isDone = true, harm = broken ? undefined : failureIn(played), lines = [], notes } = broken ?? {};
   const link = broken?.text === undefined ? undefined : linkTo(broken.text);
-  if (json) writeOut(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone })}\n`);
+  if (json) writeOut(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone, notes })}\n`);
   else if (broken) early.finish(formatAnswer(broken, known));
   else early.finish(`It goes wrong as it stands: ${harm}\n`);
   return harm === undefined ? 0 : 1;
 }
 
-const plurals: Record<SearchKind, string> = {
-  drop: 'lost messages',
-  delay: 'late messages',
-  partition: 'partitions',
-  pause: 'freezes',
-  kill: 'restarts',
-};
-
 function formatAnswer(broken: Broken, known: readonly string[]): string {
-  const { runs, pairs, isDone, text } = broken;
-  const kinds = broken.tried.filter(({ moments }) => moments > 0).map(({ kind }) => plurals[kind]);
+  const { runs, pairs, isDone, text, notes = [] } = broken;
+  const kinds = broken.kinds.map((kind) => kindNames[kind]);
   if (kinds.length === 0) return 'Nothing was tried: no fault can strike this run.\n';
   const withTwo = pairs > 0 ? `, and ${formatCount(pairs)} with two` : '';
   const tried = `${formatCount(runs - pairs)} runs with one fault${withTwo}: ${formatList(kinds)}, none longer than a minute.`;
   const rest = isDone ? '' : ' There is more to try.';
   if (text === undefined)
-    return `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}\n`;
+    return [
+      `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}`,
+      ...notes,
+      '',
+    ].join('\n');
   return `${faultLines(broken)}Tried ${tried}${rest}\n`;
 }
 

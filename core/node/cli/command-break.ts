@@ -1,4 +1,4 @@
-import { capitalize } from '../../text/sentence.ts';
+import { capitalize, formatList } from '../../text/sentence.ts';
 import { findLesson, linkTo } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
@@ -9,8 +9,9 @@ import { formatCount } from '../../text/count.ts';
 import { formatDecision } from '../../simulator/scenario/decision.ts';
 import { type RunWithDecisions, excludingHarms } from '../../analysis/search/attempts.ts';
 import { search, defaultLimits, type SearchReport } from '../../analysis/search/search.ts';
+import { searchGaps } from '../../analysis/search/gaps.ts';
 import { type Counterexample, withoutWakeOrder } from '../../analysis/search/singles.ts';
-import { decisionsOf, searchLabels, type Candidate } from '../../analysis/search/candidates.ts';
+import { decisionsOf, kindNames, searchLabels, type Candidate } from '../../analysis/search/candidates.ts';
 import { writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
@@ -68,11 +69,18 @@ function formatAnswer({ lesson, choices, report, known, words }: Answer): string
   if (calm.verdict === 'broken')
     return `No fault is needed: ${words.harm(calm.why ?? '')}.\n  ${commandFor(lesson, choices)}\n`;
   const tried =
-    `${formatCount(runs - pairs)} runs with one fault${pairs > 0 ? `, and ${formatCount(pairs)} with two` : ''}: lost and late messages, ` +
-    `cuts, freezes and restarts, none longer than ${defaultLimits.longestMs / 1000} s.`;
+    `${formatCount(runs - pairs)} runs with one fault${pairs > 0 ? `, and ${formatCount(pairs)} with two` : ''}: ` +
+    `${formatList(report.kinds.map((kind) => kindNames[kind])) || 'no kind of fault'}, none longer than ${defaultLimits.longestMs / 1000} s.`;
   const rest = isDone ? '' : ' There is more to try.';
   const [best, ...others] = found;
-  if (!best) return `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}\n`;
+  if (!best) {
+    const notes = searchGaps(report.kinds, report.unknown);
+    return [
+      `Nothing ${known.length > 0 ? 'else ' : ''}broke it in ${tried} That’s no proof.${rest}`,
+      ...notes,
+      '',
+    ].join('\n');
+  }
   const faults = others.map((counterexample) => counterexample.faults.map(words.describe).join(', '));
   const alternatives = faults.length > 0 ? `Or ${faults.join('; or ')}.\n` : '';
   return `${faultLines({ lesson, choices, words }, best)}${alternatives}Tried ${tried}${rest}\n`;

@@ -58,7 +58,7 @@ function resultOf(checked: CheckedFigure): string {
   if (lesson) return lesson.isHarmed ? 'harm' : 'safe';
   const verdict = headlineOf(played, checked);
   if (!verdict) return 'none';
-  return `${verdict.is} ${harmsOf(played.run!, played.setup!).length > 0 ? 'harm' : 'safe'}`;
+  return `${verdict.literally ?? verdict.is} ${harmsOf(played.run!, played.setup!).length > 0 ? 'harm' : 'safe'}`;
 }
 
 /** Leaves out the ids, which are ours. */

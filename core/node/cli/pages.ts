@@ -86,6 +86,8 @@ async function againIfChanged<T>(check: () => Promise<T>, retries = 2): Promise<
 interface FigureResult {
   status: number;
   isUntested: boolean;
+  /** A text that runs, but expects nothing. */
+  expectsNothing?: boolean;
   /** For `--json`. */
   summary: { file: string; outdated?: number | undefined; warnings?: readonly object[] };
 }
@@ -96,7 +98,15 @@ function summaryLine(pageCount: number, results: readonly FigureResult[]): strin
     return `found no fence named zootrope and no <zootrope-figure> in ${pages}, so there is nothing to check`;
   const failed = results.filter(({ status }) => status > 0).length;
   const untested = results.filter(({ status, isUntested }) => status === 0 && isUntested).length;
-  const counts = Object.entries({ passed: results.length - failed - untested, failed, 'not tested': untested });
+  const open = results.filter(
+    ({ status, isUntested, expectsNothing }) => status === 0 && !isUntested && expectsNothing,
+  );
+  const counts = Object.entries({
+    passed: results.length - failed - untested - open.length,
+    failed,
+    'not tested': untested,
+    'with no “expect” to check': open.length,
+  });
   const outcomes = counts.flatMap(([outcome, count]) => (count > 0 ? `${count} ${outcome}` : []));
   return `${counted(results.length, 'figures')} in ${pages}: ${outcomes.join(', ')}`;
 }
@@ -238,9 +248,12 @@ function withTickWarnings(checked: Checked): Checked {
 
 /** Keeps only what is reported, so that a page's runs aren't all in memory at once. */
 function withoutTrace(checked: Checked): Checked {
-  const { played, expected, idle, untested, undecided } = checked.proof;
+  const { played, expected, idle, untested, undecided, caveats } = checked.proof;
   const { script, diagnostics, judged } = played;
-  return { ...checked, proof: { played: { script, diagnostics, judged }, expected, idle, untested, undecided } };
+  return {
+    ...checked,
+    proof: { played: { script, diagnostics, judged }, expected, idle, untested, undecided, caveats },
+  };
 }
 
 const outOfDate = '✗ this verdict is out of date; --write updates it';
@@ -252,7 +265,7 @@ function report(
 ) {
   const isOld = !write && verdict && (verdict.isOutdated || (strict && verdict.falseNumber !== undefined));
   const outdated = isOld ? { outdated: verdict.at + 1 } : {};
-  const warnings = [...own, ...(proof.played.script.warnings ?? [])];
+  const warnings = [...own, ...(proof.played.script.warnings ?? []), ...proof.caveats];
   if (!write && verdict?.stands !== undefined && !verdict.isOutdated && verdict.stands !== verdict.due[0]) {
     const says = verdict.falseNumber
       ? `“${verdict.falseNumber}” in this verdict doesn’t match the run; --write updates it.`
@@ -271,6 +284,7 @@ function report(
   const isUntested = proof.untested.length > 0 || skipped !== undefined;
   return {
     isUntested,
+    expectsNothing: proof.played.judged?.length === 0,
     status: Math.max(isOld || (strict && isUntested) ? 1 : 0, exitStatus(proof)),
     summary: { file, line, ...jsonReport(proof, text, line, warnings), ...outdated, ...(skipped && { skipped }) },
   };

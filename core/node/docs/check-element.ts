@@ -101,5 +101,12 @@ function checkLesson(read: AttributeReader): void {
 
 export function withoutClaims(...mistakes: string[]): Proof {
   const diagnostics = mistakes.map((message) => diagnosticAt(1, 'invalid-setting', message));
-  return { played: { script: parseText('').script, diagnostics }, expected: [], idle: [], untested: [], undecided: [] };
+  return {
+    played: { script: parseText('').script, diagnostics },
+    expected: [],
+    idle: [],
+    untested: [],
+    undecided: [],
+    caveats: [],
+  };
 }

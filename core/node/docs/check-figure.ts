@@ -48,9 +48,7 @@ export function checkFigure(
     // These settings can only be checked against the figure.
     const draws = options.draws !== false || [view, machine, at, beat].some(Boolean);
     const lesson = spec.settings.lesson && playLesson(catalog, spec);
-    const checked = lesson
-      ? { ...withoutRun(spec), expected: lesson.expected, lesson }
-      : checkText(spec, { ...options, draws });
+    const checked = lesson ? lessonProof(spec, lesson) : checkText(spec, { ...options, draws });
     const { played } = checked;
     if (!draws || played.diagnostics.length > 0) return checked;
     const ownMachine = ownMachineOf(spec, !lesson && !played.figure, readMachine);
@@ -63,10 +61,18 @@ export function checkFigure(
   }
 }
 
+function lessonProof(spec: FenceSpec, lesson: NamedLesson): CheckedFigure {
+  const { expected, untested, undecided, caveats } = lesson;
+  return { ...withoutRun(spec), expected, untested, undecided, caveats, lesson };
+}
+
 /** @returns the words under a figure. */
 export function captionOf(spec: FenceSpec, proof: CheckedFigure): string {
   const { played, lesson, view } = proof;
-  return lesson
-    ? captionFrom(spec, played.script.title ?? view?.title, lesson.says)
-    : textCaption(spec, proof, view?.title);
+  if (!lesson) return textCaption(spec, proof, view?.title);
+  const doubts = [
+    ...lesson.untested.map(({ says }) => `Not tested. ${says}`),
+    ...lesson.caveats.map(({ says }) => says),
+  ];
+  return captionFrom(spec, played.script.title ?? view?.title, lesson.says, ...doubts);
 }

@@ -61,7 +61,9 @@ export function markOf(result: keyof typeof marks, color: boolean): string {
 /** @returns a line for each `expect`, and for each fault that never triggers. @param runs how many seeds were tried. */
 export function findingLines(proof: Proof, { file, firstLine }: TextLocation, runs: number, color: boolean): string[] {
   return [...proof.expected, ...proof.idle].map(({ line, text, holds, message, failed }) => {
-    const warns = proof.played.judged?.some((judged) => judged.line === line && judged.hasWarning);
+    const warns =
+      proof.played.judged?.some((judged) => judged.line === line && judged.hasWarning) ||
+      proof.caveats.some((caveat) => caveat.line === line && caveat.code === 'not-at-risk');
     const passing = proof.undecided.includes(line) ? 'untested' : warns ? 'warns' : 'holds';
     const mark = markOf(holds ? passing : 'fails', color);
     const isFlaky = failed.length > 0 && failed.length < runs;

@@ -5,6 +5,7 @@ import { claimText, designStatus, untestedIn } from './design-verdict.ts';
 import { printable } from '../../text/printable.ts';
 import { falseNumber, wordingOf } from './false-number.ts';
 import type { Fence } from './fences.ts';
+import type { NamedLesson } from '../../embedding/fence/named-lesson.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
 import { decodeEntities } from './markdown.ts';
 import type { LineEdit } from './page-lines.ts';
@@ -51,9 +52,7 @@ export function verdictLine(
 ): VerdictLine | undefined {
   const { text } = fence;
   const { lesson } = proof;
-  const verdict: Verdict | undefined = lesson
-    ? { is: 'true', says: `True. ${lesson.says}` }
-    : verdictOf(proof.played, proof);
+  const verdict = lesson ? lessonVerdict(lesson) : verdictOf(proof.played, proof);
   // A false expectation is for the author to correct, and not for readers.
   if (!verdict || (exitStatus(proof) !== 0 && verdict.is !== 'untested')) return undefined;
   const { at, indent, stands, inserted } = placeUnder(lines, fence);
@@ -68,11 +67,16 @@ export function verdictLine(
   if (linkedTo !== undefined || plain.test(stands)) {
     const found = { at, stands: lines[at]!, due: [due] };
     if (found.stands === due) return found;
-    if (!stillHolds(stands, verdict.is, link, lesson)) return { ...found, isOutdated: true };
+    if (!stillHolds(stands, verdict, link, lesson)) return { ...found, isOutdated: true };
     return { ...found, falseNumber: falseNumber(asPlainText(stands), verdict.says, spec, proof) };
   }
   if (verdict.is === 'open' && host === undefined) return undefined;
   return inserted(due);
+}
+
+function lessonVerdict({ says, untested: [gap], caveats }: NamedLesson): Verdict {
+  if (gap) return { is: 'untested', literally: 'true', says: `Not tested. ${gap.says}` };
+  return { is: 'true', says: ['True.', says, ...caveats.map((caveat) => caveat.says)].join(' ') };
 }
 
 /** A design's verdict lists its claims. It has no link, which would have to hold all the code. */
@@ -124,9 +128,10 @@ function asPlainText(quotation: string): string {
 }
 
 /** Words change between releases, so only the claim is compared. */
-function stillHolds(written: string, is: Verdict['is'], link: string, lesson: CheckedFigure['lesson']): boolean {
+function stillHolds(written: string, verdict: Verdict, link: string, lesson: CheckedFigure['lesson']): boolean {
   const [, lead = ''] = new RegExp(`^> \\[?(${anyLead})\\. `).exec(written) ?? [];
-  if ((leads[lead] ?? 'open') !== is) return false;
+  const is = leads[lead] ?? 'open';
+  if (is !== verdict.is && is !== verdict.literally) return false;
   if (is === 'open') return written.endsWith(`(${link})`);
   // Limitation: a lesson's verdict is always “True.”, so the opposite outcome is recognized only in words that the lesson still has.
   const isWritten = (says: string): boolean => wordingOf(written) === wordingOf(`> True. ${asMarkdownText(says)}`);

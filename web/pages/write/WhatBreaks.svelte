@@ -19,6 +19,7 @@
   let failure = $state('');
   let sought = $state<string>();
   let runs = $state(0);
+  let notes = $state.raw<readonly string[]>([]);
   /** The run with the smallest fault so far. */
   let best: string | undefined;
   /** The text that nothing has broken. */
@@ -27,7 +28,8 @@
   async function look(): Promise<void> {
     [isSearching, sought, runs, best, failure] = [true, text, 0, undefined, ''];
     try {
-      for await (const progress of ask(worker, text)) [runs, best] = [progress?.runs ?? runs, progress?.text];
+      for await (const progress of ask(worker, text))
+        [runs, best, notes] = [progress?.runs ?? runs, progress?.text, progress?.notes ?? []];
       if (best === undefined) unbroken = sought;
       finish();
     } catch (error) {
@@ -52,7 +54,9 @@
   <button type="button" class="quiet" onclick={finish}>Stop looking</button>
   <span class="muted">{formatCount(runs)} runs</span>
 {:else if unbroken === text}
-  <span class="muted" role="status">Nothing broke it in {formatCount(runs)} runs. That’s no proof.</span>
+  <span class="muted" role="status">
+    Nothing broke it in {formatCount(runs)} runs. That’s no proof. {notes.join(' ')}
+  </span>
 {:else}
   <button type="button" class="quiet" onclick={look}>What breaks it?</button>
   {#if failure && text === sought}<span class="muted" role="alert">The search failed: {failure}.</span>{/if}

@@ -18,7 +18,8 @@ export function answerOf(text: string, result: TextRun): TextAnswer {
       line,
       holds,
       says,
-      hasWarning,
+      hasWarning:
+        hasWarning || coverage.caveats.some((caveat) => caveat.line === line && caveat.code === 'not-at-risk'),
       isUndecided: coverage.undecided.includes(line),
     })),
     untested: coverage.untested,

@@ -4,6 +4,8 @@ export interface SearchProgress {
   runs: number;
   /** The run with the smallest fault so far that breaks it. */
   text?: string;
+  /** If nothing breaks it: sentences on what that doesn't show. */
+  notes?: readonly string[];
 }
 
 const progressMs = 100;

@@ -5,7 +5,7 @@
  * has survived a fault. One that is frozen when it has long been done has not met one.
  */
 import { faultRecordsOf, faultOf, killed } from '../../../analysis/facts/faults.ts';
-import { effectsIn, type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
+import { effectsIn, type Interval, recordsOfKind, stepsOf } from '../../../analysis/facts/steps.ts';
 import { ownRequestsOf } from '../../../analysis/facts/requests.ts';
 import { expiriesOf } from '../../../analysis/facts/sessions.ts';
 import { attemptsAt, callsTo } from '../../../analysis/facts/calls.ts';
@@ -51,6 +51,31 @@ export function whyMissed(
   return reasons.includes(undefined) ? undefined : reasons[0];
 }
 
+/** How long a client may need to connect again after a message is lost. */
+const reconnectMs = 2000;
+
+/** @returns a clause if a fault of one instant, which `whyMissed` lets pass, is over before the work begins. */
+export function whyTooEarly(
+  fault: FaultSentence,
+  fromMs: number,
+  script: Script,
+  run: RunView,
+  setup: Setup,
+): string | undefined {
+  const { type, targets, forMs = 0, nth = 1 } = fault;
+  if (setup.holds === undefined) return undefined;
+  const activityOf = (who: string) => activeTimes(who, asksAboutSession(who, script, setup), run, setup);
+  if (type === 'jump') return whyAllInactive(clientsIn(setup).flatMap(activityOf), instant({ atMs: fromMs }), setup);
+  const client = targets.find((name) => setup.names.includes(name));
+  const isOfSession = targets.every((name) => name === client || name === 'server' || isServer(name));
+  if (!client || !isOfSession || !['drop', 'delay', 'loseReply', 'loseRequest'].includes(type)) return undefined;
+  // Until it starts, a client sends only heartbeats, and each gets one reply.
+  const sends = recordsOfKind(run.trace, 'send').filter(({ actor }) => participantOf(actor) === client);
+  const struck = sends.filter(({ atMs }) => atMs >= fromMs)[nth - 1];
+  if (!struck || struck.atMs >= (setup.starts[client] ?? 0)) return undefined;
+  return whyInactive(client, activityOf(client), { fromMs, toMs: struck.atMs + forMs + reconnectMs }, run, setup);
+}
+
 /** @returns why no call meets a service while it is slow or failing, as a clause; undefined if one does. */
 export function whyUnmet(span: Interval, isSlow: boolean, run: RunView, setup: Setup): string | undefined {
   // A call that is being served when the change comes isn't affected by it.
@@ -61,15 +86,20 @@ export function whyUnmet(span: Interval, isSlow: boolean, run: RunView, setup: S
 
 /** @returns why a service that was to fail calls fails none, as a clause; undefined if it does. */
 export function whyNoFailure(span: Interval, run: RunView, setup: Setup): string | undefined {
-  const isFailure = (effect: Typed) => 'status' in effect || textOf(effect['message'], 'error') === 'broken';
   const calls = callsTo(run.trace, setup.served).filter((call) => overlaps(instant(call), span));
-  const ids = new Set(calls.map(({ event }) => textOf(event, 'call')));
-  const effects = stepsOf(run.trace, setup.served).flatMap((step) => step.effects.filter(isFailure));
-  if (effects.some((effect) => ids.has(textOf(effect, 'id') ?? textOf(effect['message'], 'call')))) return undefined;
+  const failed = failedCallsIn(run, setup);
+  if (calls.some(({ event }) => failed.has(textOf(event, 'call')))) return undefined;
   return (
     whyUnmet(span, false, run, setup) ??
     `${nameInSentence(calledName(setup)!, setup)} gets ${counted(calls.length, 'calls')}, and fails none`
   );
+}
+
+/** @returns the ids of the calls that the service answers with an error. */
+export function failedCallsIn({ trace }: RunView, { served }: Setup): Set<string | undefined> {
+  const isFailure = (effect: Typed) => 'status' in effect || textOf(effect['message'], 'error') === 'broken';
+  const effects = stepsOf(trace, served).flatMap((step) => step.effects.filter(isFailure));
+  return new Set(effects.map((effect) => textOf(effect, 'id') ?? textOf(effect['message'], 'call')));
 }
 
 /** Both ends count, since what a fault holds back happens at the instant it ends. */
@@ -229,7 +259,12 @@ function asksAboutSession(who: string, { expects, faults }: Script, { names }: S
  * When any of a participant's machines is neither idle nor finished.
  * @param countsSession whether an open session alone counts. Otherwise a fault of an idle session would earn an all-clear for the work.
  */
-function activeTimes(who: string, countsSession: boolean, { trace, words }: RunView, setup: Setup): Interval[] {
+export function activeTimes(
+  who: string,
+  countsSession: boolean,
+  { trace, words }: RunView,
+  setup: Pick<Setup, 'starts'>,
+): Interval[] {
   const times: Interval[] = [];
   const open = new Map<string, Interval>();
   const close = (actor: string, atMs: number) => {

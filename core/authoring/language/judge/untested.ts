@@ -5,12 +5,14 @@ import type { RunView } from '../../../pictures/frame/figure/run.ts';
 import { formatLongDuration } from '../../../text/duration.ts';
 import { formatList } from '../../../text/sentence.ts';
 import type { Setup } from '../build/setup.ts';
+import { whyIdleRun, whyNotAtRisk, whyNoWork } from './at-risk.ts';
 import type { CutShort } from './cut-short.ts';
 import type { Action } from '../parse/actions.ts';
-import type { Assertion, Declaration, Expectation, ScheduledFault, Script } from '../parse/script.ts';
+import type { Assertion, Declaration, Expectation, LineWarning, ScheduledFault, Script } from '../parse/script.ts';
 import { calledName, clientsIn, hasBreaker, timesOf } from './event-times.ts';
 import { describeNever, type Judgement } from './judge.ts';
-import { whyMissed, whyNoFailure, whyUnmet } from './missed-faults.ts';
+import { describeLockHelp, lockHelpIn } from './lock-help.ts';
+import { failedCallsIn, whyMissed, whyNoFailure, whyTooEarly, whyUnmet } from './missed-faults.ts';
 import type { TimedFault } from './next-fault.ts';
 import { lockHarms } from '../parse/events.ts';
 import { nameInSentence } from './wording.ts';
@@ -37,6 +39,8 @@ export interface Untested {
   code: 'fault-hits-nothing' | 'fault-never-comes' | 'cut-short' | 'nothing-to-judge' | 'interrupted' | 'unobserved';
   /** The reason, as a sentence. */
   says: string;
+  /** Up to 0.7.0 this went unnoticed, so a page may have the answer that is literally true under its fence. */
+  wasOverlooked?: boolean;
 }
 
 /** `atMs` is the earliest time at which the fault could have had an effect. */
@@ -47,11 +51,13 @@ export interface Coverage {
   untested: readonly Untested[];
   /** The lines of the expectations whose result says nothing because of that. */
   undecided: readonly number[];
+  /** Why a run that went well says less than it seems to. These change no answer. */
+  caveats: readonly LineWarning[];
 }
 
 export function coverageOf(played: JudgedScript): Coverage {
   const { script, run, setup, judged = [], cut } = played;
-  if (!run || !setup) return { untested: [], undecided: [] };
+  if (!run || !setup) return { untested: [], undecided: [], caveats: [] };
   const missed = [...missedFaults(played, run, setup), ...unmetChanges(script, run, setup)];
   const open = script.expects.flatMap(({ line, claim }, at): Untested[] => {
     const { holds, isWitnessed, isVacuous, says, unknown, cut: own = cut } = judged[at]!;
@@ -60,30 +66,61 @@ export function coverageOf(played: JudgedScript): Coverage {
     if (own && !isDecided && !isOver(claim, own, run, setup))
       return [{ line, code: stopCodes[own.limit] ?? 'cut-short', says: describeCut(own, setup) }];
     const why = isVacuous ? says : whyPointless(claim, setup);
-    return why === undefined ? [] : [{ line, code: 'nothing-to-judge', says: why }];
+    if (why !== undefined) return [{ line, code: 'nothing-to-judge', says: why }];
+    const noWork = holds ? whyNoWork(claim, run, setup) : undefined;
+    return noWork === undefined ? [] : [{ line, code: 'nothing-to-judge', says: noWork, wasOverlooked: true }];
   });
-  const keptOut = script.expects.length === 0 ? whyKeptOut(run.trace, run.nameOf) : undefined;
-  if (keptOut !== undefined) open.push({ line: script.declarations[0]!.line, code: 'unobserved', says: keptOut });
-  else if (cut && script.expects.length === 0)
-    open.push({
-      line: script.declarations[0]!.line,
-      code: stopCodes[cut.limit] ?? 'cut-short',
-      says: describeCut(cut, setup),
-    });
+  if (script.expects.length === 0) open.push(...gapsOfRun(played, run, setup));
   const stands = (claim: Assertion, judgement: Judgement) =>
     standsWithoutFault(claim, judgement) ||
     missed.every((fault) => !judgement.holds && isOver(claim, fault, run, setup));
-  const undecided = script.expects.filter(
-    ({ line, claim }, at) => open.some((untested) => untested.line === line) || !stands(claim, judged[at]!),
-  );
+  const undecided = script.expects
+    .filter(({ line, claim }, at) => open.some((untested) => untested.line === line) || !stands(claim, judged[at]!))
+    .map(({ line }) => line);
   return {
-    untested: [...missed.sort((a, b) => a.line - b.line), ...open].map(({ line, code, says }) => ({
-      line,
-      code,
-      says,
-    })),
-    undecided: undecided.map(({ line }) => line),
+    untested: [...missed.sort((a, b) => a.line - b.line), ...open].map(withoutTime),
+    undecided,
+    caveats: caveatsOf(played, undecided, run, setup),
   };
+}
+
+function withoutTime({ atMs: _, ...untested }: Untested & { atMs?: number }): Untested {
+  return untested;
+}
+
+/** For a text that expects nothing. */
+function gapsOfRun({ script, cut }: JudgedScript, run: RunView, setup: Setup): Untested[] {
+  const { line } = script.declarations[0]!;
+  const keptOut = whyKeptOut(run.trace, run.nameOf);
+  if (keptOut !== undefined) return [{ line, code: 'unobserved', says: keptOut }];
+  if (cut) return [{ line, code: stopCodes[cut.limit] ?? 'cut-short', says: describeCut(cut, setup) }];
+  const idle = run.trace.header.ownCode ? undefined : whyIdleRun(run, setup);
+  return idle === undefined ? [] : [{ line, code: 'nothing-to-judge', says: idle, wasOverlooked: true }];
+}
+
+/** An expectation of harm gives no all-clear, so it needs no caveat. */
+function caveatsOf(
+  { script, judged = [] }: JudgedScript,
+  undecided: readonly number[],
+  run: RunView,
+  setup: Setup,
+): LineWarning[] {
+  const clear = script.expects.filter(({ line, claim }, at) => {
+    const judgement = judged[at]!;
+    const isPlain = judgement.holds && !judgement.isClose && !judgement.hasWarning;
+    return isPlain && !undecided.includes(line) && !standsWithoutFault(claim, judgement);
+  });
+  const first = script.expects.length > 0 ? clear[0] : script.declarations[0];
+  if (!first) return [];
+  const caveats = clear.flatMap(({ line, text, claim }): LineWarning[] => {
+    const why = whyNotAtRisk(claim, script, run, setup);
+    const subject = script.expects.length > 1 ? `“${text.trim()}”` : 'That';
+    return why === undefined ? [] : [{ line, code: 'not-at-risk', says: `${subject} was never at risk: ${why}.` }];
+  });
+  const help = lockHelpIn(run.trace);
+  if (help.length > 0)
+    caveats.push({ line: first.line, code: 'depends-on-library', says: describeLockHelp(help, 'In this run') });
+  return [...caveats, ...luckyChanges(script, run, setup)];
 }
 
 const stopCodes: Partial<Record<CutShort['limit'], Untested['code']>> = {
@@ -125,8 +162,11 @@ function missedFaults(played: JudgedScript, run: RunView, setup: Setup): MissedF
   });
   const hitNothing = injected.flatMap(({ scheduled: { line }, fault, fromMs }): MissedFault[] => {
     // Nothing is known of what follows the cut.
-    const why = cut && fromMs >= cut.atMs ? undefined : whyMissed(fault, fromMs, script, run, setup);
-    return why === undefined ? [] : [hitsNothing(line, fromMs, why, run)];
+    if (cut && fromMs >= cut.atMs) return [];
+    const why = whyMissed(fault, fromMs, script, run, setup);
+    if (why !== undefined) return [hitsNothing(line, fromMs, why, run)];
+    const early = whyTooEarly(fault, fromMs, script, run, setup);
+    return early === undefined ? [] : [{ ...hitsNothing(line, fromMs, early, run), wasOverlooked: true }];
   });
   return [...neverCome, ...hitNothing];
 }
@@ -141,21 +181,43 @@ interface ServiceChange extends Interval {
   does: Action['does'];
   /** How long a call takes, or the share of calls that fail. */
   level: number;
+  /** How many of the next calls fail. */
+  count?: number;
 }
 
 /** `10 s: payments takes 3 s` is a fault too, unless it makes things better. */
-function unmetChanges({ declarations }: Script, run: RunView, setup: Setup): MissedFault[] {
-  const changes = declarations
-    .filter(({ names }) => names.includes(calledName(setup) ?? ''))
-    .flatMap(changesIn)
-    .sort((a, b) => a.fromMs - b.fromMs);
+function unmetChanges(script: Script, run: RunView, setup: Setup): MissedFault[] {
+  const changes = serviceChangesIn(script, setup);
   return changes.flatMap((change, at) => {
     const replaces = ({ does, toMs }: ServiceChange) =>
       does === change.does && does !== 'failNext' && toMs === Infinity;
     if (change.level <= (changes.slice(0, at).findLast(replaces)?.level ?? 0)) return [];
     const toMs = Math.min(change.toMs, changes.slice(at + 1).find(replaces)?.fromMs ?? Infinity);
-    const why = whyChangeMissed(change, { fromMs: change.fromMs, toMs }, run, setup);
-    return why === undefined ? [] : [hitsNothing(change.line, change.fromMs, why, run)];
+    const { line, fromMs, does } = change;
+    const why = whyChangeMissed(change, { fromMs, toMs }, run, setup);
+    if (why !== undefined) return [hitsNothing(line, fromMs, why, run)];
+    // Lines that fail the next calls take effect in order.
+    const ahead = changes.slice(0, at).reduce((sum, { count = 0 }) => sum + count, 0);
+    if (does !== 'failNext' || failedCallsIn(run, setup).size > ahead) return [];
+    const behind = 'no call comes after those that an earlier line fails';
+    return [{ ...hitsNothing(line, fromMs, behind, run), wasOverlooked: true }];
+  });
+}
+
+function serviceChangesIn({ declarations }: Script, setup: Setup): ServiceChange[] {
+  return declarations
+    .filter(({ names }) => names.includes(calledName(setup) ?? ''))
+    .flatMap(changesIn)
+    .sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** Random failures that calls were exposed to, and that spared them all. */
+function luckyChanges(script: Script, run: RunView, setup: Setup): LineWarning[] {
+  if (run.trace.header.ownCode) return [];
+  return serviceChangesIn(script, setup).flatMap((change): LineWarning[] => {
+    const isRandom = change.does === 'fail' && change.level > 0 && change.level < 1;
+    const why = isRandom && whyUnmet(change, false, run, setup) === undefined && whyNoFailure(change, run, setup);
+    return why ? [{ line: change.line, code: 'not-at-risk', says: `In this run, ${why}.` }] : [];
   });
 }
 
@@ -172,7 +234,8 @@ function whyChangeMissed(
 
 function changesIn({ line, atMs: fromMs = 0, actions }: Declaration): ServiceChange[] {
   return actions.flatMap((action): ServiceChange[] => {
-    if (action.does === 'failNext') return [{ line, does: action.does, level: 1, fromMs, toMs: Infinity }];
+    if (action.does === 'failNext')
+      return [{ line, does: action.does, level: 1, count: action.count, fromMs, toMs: Infinity }];
     if (action.does !== 'last' && action.does !== 'fail') return [];
     const level = action.does === 'last' ? action.ms : action.calls / action.of;
     return [{ line, does: action.does, level, fromMs, toMs: fromMs + (action.forMs ?? Infinity) }];

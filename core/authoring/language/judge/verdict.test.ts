@@ -49,7 +49,10 @@ test.each([
     'ana and bo take /a with a TTL of 5 s, work 12 s\nclient redisson\nexpect 2 workers at once',
     'True. Ana and Bo are at work at 5.2 s.',
   ],
-  ['ana takes /lock, works 1 s\nexpect nobody gives up', 'True. Nobody gives up.'],
+  [
+    'ana takes /lock, works 1 s\nexpect nobody gives up',
+    'True. Nobody gives up. That was never at risk: nobody’s wait has a time limit.',
+  ],
   [
     'web calls pay every 2 s\n5 s: kill pay\nexpect web never succeeds after 6 s',
     'True. Web never succeeds after 6 s; the last time is at 4.2 s.',

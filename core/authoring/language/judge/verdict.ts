@@ -19,6 +19,8 @@ import type { Setup } from '../build/setup.ts';
 export interface Verdict {
   /** `open`: nothing was expected. `untested`: a fault hit nothing, or the run can't decide what was expected. */
   is: 'true' | 'untrue' | 'untested' | 'open';
+  /** The answer that is true all the same, if an earlier release may have written it on a page. See `wasOverlooked`. */
+  literally?: 'true' | 'open';
   /** The whole verdict: `lead` and `detail`, if it has them. */
   says: string;
   /** The answer to what was expected: `True.`, `Not quite.` */
@@ -28,7 +30,7 @@ export interface Verdict {
   offer?: string;
   /** Everything is as expected and no harm is done, so a search for faults makes sense. */
   isWell?: boolean;
-  /** It is true, but no all-clear: there is a split brain, or a load that can't last. */
+  /** It is true, but no all-clear: there is a split brain, a load that can't last, or nothing was at risk. */
   hasWarning?: boolean;
 }
 
@@ -43,7 +45,9 @@ export function verdictOf(played: JudgedScript, coverage = coverageOf(played)): 
   const verdict = headlineOf(played, coverage);
   if (verdict?.is !== 'true' || played.judged!.some(({ isClose }) => isClose)) return verdict;
   const [run, setup] = [played.run!, played.setup!];
-  return { ...verdict, isWell: !verdict.hasWarning && !troubleIn(run, setup) };
+  const isWell = !verdict.hasWarning && !troubleIn(run, setup);
+  const isRiskless = coverage.caveats.some(({ code }) => code === 'not-at-risk');
+  return { ...verdict, isWell, ...(isRiskless && { hasWarning: true }) };
 }
 
 /** The verdict's words. For a text that is true, this skips the search for other harm, which takes long in a long run. */
@@ -54,9 +58,16 @@ export function headlineOf(played: JudgedScript, coverage: Coverage): Verdict | 
   // “Only by luck” and “Not quite” have said it already.
   const isPlain = verdict.is !== 'untested' && !judged.some(({ isClose }) => isClose);
   const close = isPlain ? (lostRace(injected, run, setup) ?? closeCall(injected, run, setup)) : undefined;
-  if (close === undefined) return verdict;
+  const more = [close ?? [], qualificationsOf(verdict, coverage)].flat();
+  const extended = (start: string) => [start, ...more].join(' ');
   const { says, detail } = verdict;
-  return { ...verdict, says: `${says} ${close}`, ...(detail !== undefined && { detail: `${detail} ${close}` }) };
+  return { ...verdict, says: extended(says), ...(detail !== undefined && { detail: extended(detail) }) };
+}
+
+/** A caption has only the verdict, so that must say what `check` warns of. */
+function qualificationsOf({ is }: Verdict, { untested: [gap], caveats }: Coverage): string[] {
+  if (is === 'untested' || is === 'untrue') return [];
+  return [...(gap ? [`Not everything is tested. ${gap.says}`] : []), ...caveats.map(({ says }) => says)];
 }
 
 function plainVerdict({ script, judged = [] }: JudgedScript, coverage: Coverage, run: RunView, setup: Setup): Verdict {
@@ -65,7 +76,11 @@ function plainVerdict({ script, judged = [] }: JudgedScript, coverage: Coverage,
   if (wrong) return answer('untrue', wrong.isClose ? 'Not quite.' : 'Not true.', wrong);
   const [gap] = untested;
   const isDecided = () => (judged.length > 0 ? undecided.length === 0 : worstCounted(run, setup) !== undefined);
-  if (gap && !isDecided()) return answer('untested', 'Not tested.', gap);
+  if (gap && !isDecided()) {
+    const passedBefore = untested.every(({ wasOverlooked }) => wasOverlooked) && judged.every(({ holds }) => holds);
+    const literally = judged.length > 0 ? 'true' : 'open';
+    return { ...answer('untested', 'Not tested.', gap), ...(passedBefore && { literally }) };
+  }
   const lucky = judged.find(({ isClose }) => isClose);
   if (lucky) return answer('true', 'Only by luck.', lucky);
   // Of several true expectations, prefer one with a warning, then one that the figure can show.

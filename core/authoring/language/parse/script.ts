@@ -44,7 +44,9 @@ export interface LineWarning {
     | 'unknown-attribute'
     | 'depends-on-seed'
     | 'few-seeds'
-    | 'depends-on-tick';
+    | 'depends-on-tick'
+    | 'not-at-risk'
+    | 'depends-on-library';
   says: string;
 }
 
@@ -83,6 +85,16 @@ export type FrequencyAssertion = { event: ScriptEvent; least: number; most: numb
 export type EventAssertion = { event: ScriptEvent; how: 'ever' | 'never' | 'always'; bound?: Bound };
 
 export const isAboutRecovery = (claim: Assertion): boolean => 'event' in claim && claim.event.does === 'recover';
+
+/** A service that is slow or fails counts too. */
+export function hasFault({ faults, declarations }: Script): boolean {
+  return (
+    faults.length > 0 || declarations.some(({ actions }) => actions.some(({ does }) => serviceFaults.includes(does)))
+  );
+}
+
+/** The actions of a service that count as faults. */
+export const serviceFaults: readonly Action['does'][] = ['last', 'fail', 'failNext'];
 
 /** Limits an assertion to a part of the run. */
 export interface Bound {

@@ -1,13 +1,14 @@
 /** Faults that a test injects become lines of the text, so that the trace replays without the test. */
 import { shortestKillMs } from '../../../authoring/language/build/check-overload.ts';
 import { participantsOf } from '../../../authoring/language/build/participants.ts';
-import { objectOf, type Action } from '../../../authoring/language/parse/actions.ts';
+import { objectOf } from '../../../authoring/language/parse/actions.ts';
 import { typedName } from '../../../authoring/language/parse/spellings.ts';
 import { parseFaultSentence } from '../../../authoring/language/parse/faults.ts';
 import { parseText } from '../../../authoring/language/parse/parse-text.ts';
 import { ParseError } from '../../../authoring/language/parse/diagnostic.ts';
 import { limits } from '../../../authoring/language/parse/limits.ts';
 import { parseSentence } from '../../../authoring/language/parse/parse-sentence.ts';
+import { serviceFaults } from '../../../authoring/language/parse/script.ts';
 import { findPeriod } from '../../../authoring/language/parse/period.ts';
 import { normalizedLines, splitSentences, tokenize } from '../../../authoring/language/parse/tokens.ts';
 import { formatValue } from '../../client/arguments.ts';
@@ -56,9 +57,6 @@ function readFault(sentence: string, nowMs: number, ends: CallEnds): AddedFault 
   const duration = !canLast ? 'none' : standsAlone ? 'optional' : 'required';
   return { what, fromMs, toMs: fromMs + (length?.value ?? Infinity), duration };
 }
-
-/** The actions of a service that count as faults. */
-export const serviceFaults: readonly Action['does'][] = ['last', 'fail', 'failNext'];
 
 function isFault(text: string): boolean {
   try {

@@ -2,6 +2,7 @@
 import { chargesOf } from '../../../analysis/facts/charges.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import { countsCharges } from '../../../authoring/language/own-code/calls-verdict.ts';
+import { topicsOf } from '../../../authoring/language/own-code/cautions.ts';
 import { eventsIn, type Expectation } from '../../../authoring/language/parse/script.ts';
 import type { TextRun } from '../../../authoring/language/run.ts';
 import type { OwnCode } from '../../../trace/record.ts';
@@ -67,11 +68,6 @@ export function blindSpots({ script, judged, run }: TextRun, observed: Observed)
     const says = reasons[at] ?? (!holds && isWitnessed ? undefined : flaw);
     return says === undefined ? [] : [{ line: expectation.line, says }];
   });
-}
-
-function topicsOf(expectation: Expectation): string[] {
-  const { claim } = expectation;
-  return [...eventsIn(expectation).map(({ does }) => does), ...('counter' in claim ? [claim.counter.id] : [])];
 }
 
 /** Whether attempts that were refused unseen could change the result. They would add requests and failures, and lengthen waits. */

@@ -2,8 +2,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../analysis/search/opponent.ts';
-import { verdictOfCalls } from '../../../authoring/language/own-code/calls-verdict.ts';
 import { listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
+import { riskCautions } from '../../../authoring/language/own-code/cautions.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import { HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
 import type { RequestList } from '../request-log.ts';
@@ -13,7 +13,6 @@ import type { ServiceHost } from '../service-host.ts';
 import { SuccessBodies } from '../success-bodies.ts';
 import { resetsConnection, type LostAs, type WithFunctions } from '../virtual/options.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
-import { callerStillWaits } from './blind-spots.ts';
 import { LocalClients, type RequestHead } from './local-clients.ts';
 import { refuseOtherProtocols } from './other-protocols.ts';
 import { largestBodyMb, readRequest } from './read-request.ts';
@@ -74,8 +73,9 @@ export async function httpService(
     await pendingIo();
     const played = clock.now(() => judge(false)) ?? judge(true);
     host?.onJudged({ ...played, cutOffMs: closed && run.openAtMs });
-    const remark = run.isCallerWaiting && verdictOfCalls(played).status === 'holds' ? callerStillWaits : '';
-    return resultOf({ ...played, requests: run.arrived }, { remark });
+    const unfinished = run.whyUnfinished(closed !== undefined);
+    const cautions = unfinished === undefined ? riskCautions(played) : [unfinished];
+    return resultOf({ ...played, requests: run.arrived }, { cautions });
   };
   return {
     url: loopback.url,

@@ -25,7 +25,7 @@ import {
   withFaults,
   type AddedFault,
 } from './added-faults.ts';
-import { blindSpots, type ServedCall } from './blind-spots.ts';
+import { callerStillWaits, blindSpots, type ServedCall } from './blind-spots.ts';
 
 export interface ServedAttempt {
   method: string;
@@ -106,9 +106,19 @@ export class ServedRun {
   }
 
   /** Whether the latest request is still open, and its reply was lost or has not begun. */
-  get isCallerWaiting(): boolean {
+  get #isCallerWaiting(): boolean {
     const latest = this.#open.get(this.#latestRequest);
     return latest !== undefined && (latest.isLost === true || latest.request.answer.status === undefined);
+  }
+
+  /** @returns a sentence if the code may not have finished, so that a verdict now doesn't cover all that it does. */
+  whyUnfinished(isClosed: boolean): string | undefined {
+    if (this.#isCallerWaiting) return callerStillWaits;
+    const isWaiting = [...this.#open.values()].some(({ isLost, request }) => !(isLost && request.reset));
+    if (isWaiting) return 'A request still had no answer, so what your code does next is not tested.';
+    return !isClosed && this.#calls.some(({ hasSucceeded }) => !hasSucceeded)
+      ? 'A call has had no success, so a retry that is still to come is not tested.'
+      : undefined;
   }
 
   advanceTo(nowMs: number): void {

@@ -3,13 +3,15 @@ import type { CallsPlan } from '../../../authoring/language/own-code/calls-run.t
 import { playCalls } from '../../../authoring/language/own-code/play-calls.ts';
 import type { TextRun } from '../../../authoring/language/run.ts';
 import type { Trace } from '../../../trace/record.ts';
-import type { ServiceRequest } from '../request-log.ts';
 import type { LoggedRun } from '../result.ts';
 import { EarlierTimers } from './earlier-timers.ts';
 import type { CreateCaller, LostAs, CallsOptions } from './options.ts';
 import { realWork } from './real-work.ts';
 import type { ClockReading } from './scope.ts';
 import { VirtualRun } from './virtual-run.ts';
+
+/** What only the driver sees of a run. */
+type Sightings = Omit<LoggedRun, keyof TextRun>;
 
 export class SpoiledRun extends Error {}
 
@@ -78,11 +80,11 @@ export class CodeRunner {
     const added = [...lines.map((line) => `“${line}”`), ...(lostAs ? [`lostAs: '${lostAs}'`] : [])].join(' and ');
     const spoiled = (reason: string) => new SpoiledRun(reason + (added && ` (the search added ${added})`));
     const options = { ...this.#options, ...(lostAs && { lostAs }) };
-    let requests: ServiceRequest[] = [];
+    let seen: Sightings = { requests: [] };
     const played = await playCalls(text, seed, async (plan) => {
       const result = await this.#play(plan, options, origin);
       if (result.failure !== undefined) throw spoiled(result.failure);
-      requests = result.requests;
+      seen = result.seen;
       return result.trace;
     });
     const doubt = this.#earlierTimers.doubtAbout(played);
@@ -91,7 +93,7 @@ export class CodeRunner {
     const behaviour = behaviourOf(played);
     if ((this.#behaviours.get(key) ?? behaviour) !== behaviour) throw new SpoiledRun(unrepeatable);
     this.#behaviours.set(key, behaviour);
-    return { ...played, requests };
+    return { ...played, ...seen };
   }
 
   async #play(
@@ -99,17 +101,17 @@ export class CodeRunner {
     options: CallsOptions,
     origin: ClockReading,
     isWarm = false,
-  ): Promise<{ trace: Trace; requests: ServiceRequest[]; failure: string | undefined }> {
+  ): Promise<{ trace: Trace; seen: Sightings; failure: string | undefined }> {
     const run = new VirtualRun(plan, options, origin);
     run.sandbox.patches.push(...this.#earlierTimers.patches());
     const trace = await run.play(this.#create);
     const { failure, work } = run.sandbox;
-    const requests = run.arrived;
-    if (failure !== undefined) return { trace, requests, failure };
+    const seen = { requests: run.arrived, lackedRetryAfter: run.sandbox.lackedRetryAfter };
+    if (failure !== undefined) return { trace, seen, failure };
     // Modules and configuration files are loaded once, so the first test in a process would differ from the others.
     if (!isWarm && (work.hasImported || work.hasUsedFiles)) return this.#play(plan, options, origin, true);
-    if (work.hasUsedFiles) return { trace, requests, failure: realWork('does file I/O') };
-    return { trace, requests, failure: run.errorAfterSuccess && (await this.#blameBody(plan, origin)) };
+    if (work.hasUsedFiles) return { trace, seen, failure: realWork('does file I/O') };
+    return { trace, seen, failure: run.errorAfterSuccess && (await this.#blameBody(plan, origin)) };
   }
 
   /** @returns a reason if the code rejects our default body even without any fault. */

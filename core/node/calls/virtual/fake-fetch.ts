@@ -1,5 +1,6 @@
 /** Turns `fetch` into a request to the sandbox. */
 import { STATUS_CODES } from 'node:http';
+import { watchResponse } from './retry-after.ts';
 import { divert, type CodeSandbox, type Diverted, type FakeConnection, type SentRequest } from './sandbox.ts';
 import type { GlobalPatch } from './scope.ts';
 import { unsupported, unsupportedGlobal, unsupportedInInit, unsupportedInRequest } from './supported-options.ts';
@@ -76,7 +77,9 @@ class FetchConnection implements FakeConnection {
       cancel: () => this.#close(),
     });
     const head = { status, headers, statusText: STATUS_CODES[status] ?? 'unknown' };
-    this.#settle.resolve(withUrl(new Response(method === 'HEAD' ? null : body, head), url));
+    const response = withUrl(new Response(method === 'HEAD' ? null : body, head), url);
+    watchResponse(this.#sandbox, response);
+    this.#settle.resolve(response);
   }
 
   write(text: string): void {

@@ -12,9 +12,13 @@ import { lastSentence } from '../steps/bookends.ts';
 import { tellHarms } from '../steps/tell-harms.ts';
 import type { SequenceSource } from './entry.ts';
 
-/** @param verdict on what a text's author expects. It stands in for a run that has no sentence of its own here. */
-export function outcomeOf(source: SequenceSource, verdict: string | undefined): Sequence['outcome'] {
+/**
+ * @param verdict on what a text's author expects. It stands in for a run that has no sentence of its own here.
+ * @param doubt why the run is no all-clear. It replaces the outcome of a run without harm.
+ */
+export function outcomeOf(source: SequenceSource, verdict: string | undefined, doubt?: string): Sequence['outcome'] {
   const { run, cast, candidates } = source;
+  if (doubt !== undefined && run.harms.length === 0) return { text: doubt, look: 'plain' };
   const own = outcomeOfCall(source) ?? outcomeOfFencing(source) ?? outcomeOfRace(source);
   const text =
     run.verdict ??

@@ -27,6 +27,8 @@ export interface AuthorsWords {
   notes?: readonly { atMs: number; text: string }[] | undefined;
   /** The verdicts on what the author expects. */
   verdict?: string | undefined;
+  /** Why the run is no all-clear, such as `Not tested. …`. With it, the outcome gets no tick. */
+  doubt?: string | undefined;
   clockMs?: number | undefined;
   /** Where the diagram ends. Its outcome is still that of the whole run. */
   untilMs?: number | undefined;
@@ -44,6 +46,7 @@ export function sequenceOf(
   {
     notes = [],
     verdict,
+    doubt,
     clockMs,
     untilMs = Infinity,
     unnamed = [],
@@ -92,7 +95,7 @@ export function sequenceOf(
     ...laidOut,
     columns: columnsFor(source, settingsOf).filter(({ id }) => used.has(id)),
     periods: laidOut.periods.filter(({ column }) => used.has(column)),
-    outcome: outcomeOf(source, verdict),
+    outcome: outcomeOf(source, verdict, doubt),
     ...(omitted.length > 0 && { omitted: `Not shown: ${formatList(omitted)}.` }),
     clockMs,
   };
