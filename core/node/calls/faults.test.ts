@@ -205,3 +205,39 @@ test('the search leaves the recovery time that the text allows', { tags: 'long' 
   const { status, why } = await tryCalls(text, withBreaker, { search: true });
   expect([status, why]).toEqual(['holds', expect.stringContaining('That run had no added faults. The search tried')]);
 });
+
+describe('an error without Retry-After', () => {
+  const retrying = (waitMsAfter: (response: Response) => number) => async (url: string) => {
+    await sleep(waitMsAfter(await fetch(url)));
+    return fetch(url);
+  };
+  const obeys = retrying(({ headers }) => 1000 * Number(headers.get('Retry-After') ?? 1));
+  const ignores = retrying(() => 1000);
+  const failing = (status: number, claim: string) => `web calls api. api fails the next call with ${status}. ${claim}`;
+
+  test.each([
+    [failing(503, 'expect no failed call'), obeys, 'holds', true],
+    [failing(429, 'expect at most 1 call'), obeys, 'broken', true],
+    [failing(429, 'expect at most 1 call before 500 ms'), ignores, 'holds', true],
+    [failing(503, 'expect no failed call'), ignores, 'holds', false],
+    [failing(500, 'expect at most 1 call before 500 ms'), obeys, 'holds', false],
+    ['2 callers call api at once. api serves 1 call at a time. expect at most 4 calls', obeys, 'holds', false],
+  ])('is named only if the verdict may depend on it: %s (%#)', async (text, code, status, isNamed) => {
+    const result = await run(text, code);
+    expect([result.status, result.why.includes('Retry-After')]).toEqual([status, isNamed]);
+  });
+
+  test('is named if only the search sends it', async () => {
+    const patient = async (url: string) =>
+      void (await fetch(url, { signal: AbortSignal.timeout(1000) })).headers.get('retry-after');
+    const { why } = await run('web calls api. expect at most 1 call', patient, { search: true });
+    expect(why).toMatch(/none breaks it\. Your code looks for Retry-After, and the 503 has none/);
+  });
+});
+
+test('the search names the kinds of fault that it has not tried', async () => {
+  const text = 'web calls api. expect at most 1 call after 300 ms';
+  const once = (url: string) => fetch(url, { signal: AbortSignal.timeout(1000) }).then((response) => response.text());
+  const { why } = await run(text, once, { search: true });
+  expect(why).toMatch(/Not tried: .*HTTP 503 errors/);
+});

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
 import { scoreOf } from '../../authoring/language/fixtures/oracle-score.ts';
 import { callTrials } from './fixtures/oracle-clients.ts';
 
@@ -7,6 +6,6 @@ test(
   'a verdict on a client is never the opposite of the truth, and whole runs get one',
   { timeout: 120_000 },
   async () => {
-    expect(scoreOf(await callTrials(sampled(1000, 80)))).toEqual({ falseVerdicts: [], unsureShare: 0 });
+    expect(scoreOf(await callTrials(80))).toEqual({ falseVerdicts: [], unsureShare: 0 });
   },
 );

@@ -7,6 +7,8 @@ import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { tryCalls } from '../testing.ts';
 
+const calmPass = 'Nothing goes wrong. There was no fault, so this doesn’t show how your code handles one.';
+
 const saved = { now: Date.now, uptimeMs: performance.now.bind(performance), hrtime: process.hrtime };
 const run = (code: (url: string) => unknown, text = 'web calls api') =>
   tryCalls(
@@ -58,7 +60,7 @@ test.each([
       return once(request.end('a'), 'response');
     },
   ],
-])('code with %s gets its verdict', async (_, code) => expect((await run(code)).why).toBe('Nothing goes wrong.'));
+])('code with %s gets its verdict', async (_, code) => expect((await run(code)).why).toBe(calmPass));
 
 test('an abort fails a body that is still unread', async () => {
   const { status, story } = await run(async (url: string) => {
@@ -122,7 +124,7 @@ test.each([
   ['a promisified setTimeout', promisify(setTimeout)],
 ])('%s that was saved before the run waits in virtual time', async (_, savedSleep) => {
   const { why } = await run((url: string) => savedSleep(60_000).then(() => fetch(url)));
-  expect(why).toBe('Nothing goes wrong.');
+  expect(why).toBe(calmPass);
 });
 
 describe('a Date constructor that was saved before the run', () => {
@@ -157,7 +159,7 @@ describe('a timer that was set before the run', () => {
     expect(await using(timeout, lostReply)).toMatchObject(untested('from before the run'));
     expect(await using(AbortSignal.any([signal, timeout]), lostReply)).toMatchObject(untested('from before the run'));
     expect(await using(timeout, 'web calls api\napi takes 120 s')).toMatchObject(untested('from before the run'));
-    expect((await using(timeout)).why).toBe('Nothing goes wrong.');
+    expect((await using(timeout)).why).toBe(calmPass);
     expect(await using(signal)).toMatchObject({ holds: true, why: expect.stringContaining('assumes') });
   });
 

@@ -17,6 +17,8 @@ import { reopenCalls } from '../../authoring/language/own-code/play-calls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { tryCalls, type TryCallsOptions } from '../testing.ts';
 
+const calmPass = 'Nothing goes wrong. There was no fault, so this doesn’t show how your code handles one.';
+
 type Code = (url: string) => unknown;
 
 const healthy = 'app calls the model\nexpect no failed call';
@@ -142,7 +144,7 @@ describe('a verdict', () => {
     const [constant, unique] = [pay(() => 'order'), pay(() => crypto.randomUUID())];
     expect((await run('shop pays the bank', constant)).why).toContain('a constant key passes too');
     expect((await run('ana and bo pay the bank', constant)).why).toContain('2 orders succeed with only 1 charge');
-    expect((await run('ana and bo pay the bank', unique)).why).toBe('Nothing goes wrong.');
+    expect((await run('ana and bo pay the bank', unique)).why).toBe(calmPass);
   });
 
   test('a count of charges can’t hide that one order is charged twice and another never', async () => {

@@ -34,7 +34,9 @@ for (const [target, link] of [
 test.each(['docs', 'docs/*', 'docs/**', 'docs/**/*.{md,mdx,html}', 'd*s'])('%s finds each page once', async (name) => {
   const { exit, stdout, stderr } = await check(relative('', join(root, name)), join(root, 'docs/[slug].md'));
   expect([exit, stderr]).toEqual([1, '']);
-  expect(stdout).toMatch(/d\.html:4: ✗ expect a late write.*\n3 figures in 3 pages: 2 passed, 1 failed\n$/);
+  expect(stdout).toMatch(
+    /d\.html:4: ✗ expect a late write.*\n3 figures in 3 pages: 1 passed, 1 failed, 1 with no “expect” to check\n$/,
+  );
 });
 
 test.each([
@@ -125,6 +127,7 @@ test.each([
   ['lesson: two-holders', 'True. In other words.', 0],
   ['ana takes /lock', '[In other words.](https://docs.example/write.html#text=ana+takes+%2Flock)', 0],
   ['ana takes /lock', '[Of another run.](https://docs.example/write.html#text=bo+takes+%2Flock)', 1],
+  ['ana takes /lock, writes the report. kill ana. expect no late write', 'True. There is no late write.', 0],
   [holds, 'Not true. Ana never has the lock.', 1],
   [holds, 'Not tested. The run is cut short.', 1],
   ['ana takes /lock. 9 s: pause ana for 1 s. expect no deadlock', 'True. There is none.', 1],
@@ -179,4 +182,37 @@ test('a text’s real trace gets the verdict of that run, and none if it was int
   expect(interrupted.stderr).toMatch(/Not tested.*interrupted/);
 
   expect((await checked(trace.replace('"to":"held"', '"to":"idle"'))).stderr).toContain('the trace was altered');
+});
+
+test.each([
+  ['pause:bo@500000-510000', 'Bo has nothing left to do'],
+  ['pause:bo@2000-2000', 'it lasts no time'],
+  ['drop:ana>server-1:delete:9', 'no such message is sent'],
+])('a lesson’s fault %s is not tested, and a verdict written before stays valid', async (fault, reason) => {
+  const text = `lesson: two-holders/corrected\ndo: ${fault}\nexpect no harm`;
+  const page = saved('lesson.md', `${fence(text)}\n> True. No harm done. Ana’s late write is refused.\n`);
+  expect(await check(page)).toMatchObject({ exit: 0, stdout: expect.stringMatching(`${reason}.\n.*: 1 not tested`) });
+  expect((await check(page, '--strict', '--write')).exit).toBe(1);
+  expect(readFileSync(page, 'utf8')).toContain(`> Not tested. The fault`);
+});
+
+test.each([
+  ['pause:bo@2000-2500', '✓'],
+  ['kill:ana@1 kill:bo@1', '!'],
+])('“expect no harm” of a lesson with %s is marked %s', async (faults, mark) => {
+  const page = saved('lesson.md', fence(`lesson: two-holders/corrected\ndo: ${faults}\nexpect no harm`));
+  expect(await check(page, '--strict')).toMatchObject({
+    exit: 0,
+    stdout: expect.stringContaining(`4: ${mark} expect`),
+  });
+});
+
+test('the trace of an untested text gets no tick, and keeps its exit status and JSON value', async () => {
+  const text = saved('missed.txt', 'ana and bo take /lock, write the report\n60 s: kill ana\nexpect no late write');
+  const trace = join(root, 'missed.ndjson');
+  await callZootrope('run', text, '--out', trace);
+  expect(await callZootrope('check', trace)).toMatchObject({ exit: 0, stdout: expect.stringContaining('? unknown') });
+  expect(JSON.parse((await callZootrope('check', trace, '--json')).stdout)).toMatchObject({
+    claims: [{ verdict: 'holds', why: expect.stringMatching(/^Not tested/) }],
+  });
 });

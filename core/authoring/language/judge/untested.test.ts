@@ -115,3 +115,44 @@ test.each([
 ])('a steady load above a limit gets no all-clear: %s is %s', (text, is) => {
   expect(verdictOf(play(text))?.is).toBe(is);
 });
+
+test.each([
+  [`${lock} | 2 s: kill ana | 3 s: kill bo | expect no late write`, 'Nobody tries to write.'],
+  [`${lock} | 2 s: pause ana for 20 s | expect no late write after 60 s`, 'After 60 s, nobody tries to write.'],
+  [`${lock} | 2 s: kill ana | 3 s: kill bo | expect the job runs at most once`, 'Nobody comes to the end of the work.'],
+  [`${lock} | kill server-1 | expect at most 1 holds the lock`, 'Nobody ever gets the lock.'],
+  [`${lock} | kill server-1 | expect nobody expires`, 'Nobody ever connects.'],
+  ['ana and bo stand for leader | kill server-1', 'Nobody ever leads.'],
+  ['web calls api every 1 s | kill web', 'No call is made.'],
+])('work that never runs is not tested: %s', (text, reason) => {
+  expect(verdictOf(play(text))?.says).toBe(`Not tested. ${reason}`);
+});
+
+const retriedRelease = 'the lock retries a release';
+
+test.each([
+  [`${lock} | kill bo | expect no late write`, 'not-at-risk', 'only Ana takes part'],
+  [`${lock} | expect no deadlock`, 'not-at-risk', 'only one lock'],
+  [`${lock} | 2 s: pause ana for 20 s | expect no refused write`, 'not-at-risk', 'nothing checks tokens'],
+  [`${pays} | kill the bank for 1 s | expect 1 charge`, 'not-at-risk', 'the reply to each charge arrives'],
+  ['web calls api | api fails 1 % of calls', 'not-at-risk', 'fails none'],
+  [`${lock} | 4.7 s: lose a request of ana | expect everybody is done`, 'depends-on-library', retriedRelease],
+  [`${lock} | client curator | 4.7 s: lose a request of ana`, 'depends-on-library', retriedRelease],
+  [`${lock} | on Redis | 4.65 s: drop the next message from ana to the server`, 'depends-on-library', retriedRelease],
+  ['ana and bo stand for leader | 240 ms: lose a reply to ana', 'depends-on-library', 'finds its own znode'],
+])('a pass has a caveat: %s', (text, code, says) => {
+  const played = play(text);
+  expect(coverageOf(played).caveats).toMatchObject([{ code }]);
+  expect(verdictOf(played)?.says).toContain(says);
+});
+
+test.each([
+  'ana takes /lock, works 4 s, writes the report, stops when disconnected | 2 s: partition ana for 20 s | expect no write without the lock',
+  `${lock} | the report checks tokens | 2 s: pause ana for 2 s | expect no refused write`,
+  `${lock} | 4.7 s: partition ana for 2 s | expect everybody is done`,
+  `${lock} | kill server-1 | expect no write`,
+  `${pays}, uses a key | lose a reply to shop | expect 1 charge`,
+  'ana and bo take /a, work 1 s, take /b | expect no deadlock',
+])('a run that proves something has no caveat: %s', (text) => {
+  expect(coverageOf(play(text))).toEqual({ untested: [], undecided: [], caveats: [] });
+});
