@@ -1,5 +1,6 @@
 import type { Catalog } from '../../core/embedding/fence/catalog.ts';
 import { captionFrom } from '../../core/embedding/fence/figure-spec.ts';
+import { withDoubts } from '../../core/embedding/fence/lesson-coverage.ts';
 import { playLesson, withPrimerSettings } from '../../core/embedding/fence/named-lesson.ts';
 import { titleIn } from '../../core/embedding/fence/read-spec.ts';
 import type { CaptionedView, ViewOrder } from './captioned-view.ts';
@@ -9,7 +10,9 @@ import { loadView, withSpec } from './load-view.ts';
 export function lessonView(order: ViewOrder, catalog: Catalog): Promise<CaptionedView> {
   return withSpec(order, async (written) => {
     const spec = withPrimerSettings(catalog, written);
-    const { run, says } = playLesson(catalog, spec);
+    const lesson = playLesson(catalog, spec);
+    const { run } = lesson;
+    const says = withDoubts(lesson);
     const view = await loadView(spec, run, order);
     return { ...view, caption: captionFrom(spec, titleIn(spec) ?? view.title, says) };
   });

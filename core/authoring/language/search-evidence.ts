@@ -1,5 +1,5 @@
 import type { SearchKind } from '../../analysis/search/candidates.ts';
-import { searchGaps } from '../../analysis/search/gaps.ts';
+import { searchGaps } from './search-gaps.ts';
 import { describeLockHelp, type LockHelp, lockHelpIn } from './judge/lock-help.ts';
 import { coverageOf } from './judge/untested.ts';
 import type { TextRun } from './run.ts';

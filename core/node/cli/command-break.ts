@@ -9,7 +9,7 @@ import { formatCount } from '../../text/count.ts';
 import { formatDecision } from '../../simulator/scenario/decision.ts';
 import { type RunWithDecisions, excludingHarms } from '../../analysis/search/attempts.ts';
 import { search, defaultLimits, type SearchReport } from '../../analysis/search/search.ts';
-import { searchGaps } from '../../analysis/search/gaps.ts';
+import { searchGaps } from '../../authoring/language/search-gaps.ts';
 import { type Counterexample, withoutWakeOrder } from '../../analysis/search/singles.ts';
 import { decisionsOf, kindNames, searchLabels, type Candidate } from '../../analysis/search/candidates.ts';
 import { writeOut } from '../wire/terminal.ts';

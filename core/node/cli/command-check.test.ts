@@ -185,9 +185,8 @@ test('a text’s real trace gets the verdict of that run, and none if it was int
 });
 
 test.each([
-  ['pause:bo@500000-510000', 'Bo has nothing left to do'],
-  ['pause:bo@2000-2000', 'it lasts no time'],
-  ['drop:ana>server-1:delete:9', 'no such message is sent'],
+  ['pause:bo@500000-510000', 'its target has nothing left to do'],
+  ['kill:server-1@100000', 'the work is over'],
 ])('a lesson’s fault %s is not tested, and a verdict written before stays valid', async (fault, reason) => {
   const text = `lesson: two-holders/corrected\ndo: ${fault}\nexpect no harm`;
   const page = saved('lesson.md', `${fence(text)}\n> True. No harm done. Ana’s late write is refused.\n`);

@@ -2,6 +2,7 @@ import { checkText, provenRun, textCaption, withoutRun } from '../../embedding/f
 import { readEndingSettings } from '../../embedding/fence/ending-settings.ts';
 import { captionFrom, type FenceSpec, SettingError } from '../../embedding/fence/figure-spec.ts';
 import { figureView, ownMachineOf } from '../../embedding/fence/figure-view.ts';
+import { withDoubts } from '../../embedding/fence/lesson-coverage.ts';
 import type { MachineFile } from '../../embedding/fence/machine-file.ts';
 import { type NamedLesson, playLesson, withPrimerSettings } from '../../embedding/fence/named-lesson.ts';
 import type { Proof, ProveOptions } from '../../authoring/language/prove.ts';
@@ -70,9 +71,5 @@ function lessonProof(spec: FenceSpec, lesson: NamedLesson): CheckedFigure {
 export function captionOf(spec: FenceSpec, proof: CheckedFigure): string {
   const { played, lesson, view } = proof;
   if (!lesson) return textCaption(spec, proof, view?.title);
-  const doubts = [
-    ...lesson.untested.map(({ says }) => `Not tested. ${says}`),
-    ...lesson.caveats.map(({ says }) => says),
-  ];
-  return captionFrom(spec, played.script.title ?? view?.title, lesson.says, ...doubts);
+  return captionFrom(spec, played.script.title ?? view?.title, withDoubts(lesson));
 }

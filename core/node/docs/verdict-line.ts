@@ -5,6 +5,7 @@ import { claimText, designStatus, untestedIn } from './design-verdict.ts';
 import { printable } from '../../text/printable.ts';
 import { falseNumber, wordingOf } from './false-number.ts';
 import type { Fence } from './fences.ts';
+import { withDoubts } from '../../embedding/fence/lesson-coverage.ts';
 import type { NamedLesson } from '../../embedding/fence/named-lesson.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
 import { decodeEntities } from './markdown.ts';
@@ -74,9 +75,10 @@ export function verdictLine(
   return inserted(due);
 }
 
-function lessonVerdict({ says, untested: [gap], caveats }: NamedLesson): Verdict {
+function lessonVerdict(lesson: NamedLesson): Verdict {
+  const [gap] = lesson.untested;
   if (gap) return { is: 'untested', literally: 'true', says: `Not tested. ${gap.says}` };
-  return { is: 'true', says: ['True.', says, ...caveats.map((caveat) => caveat.says)].join(' ') };
+  return { is: 'true', says: `True. ${withDoubts(lesson)}` };
 }
 
 /** A design's verdict lists its claims. It has no link, which would have to hold all the code. */

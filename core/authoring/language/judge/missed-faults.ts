@@ -259,12 +259,7 @@ function asksAboutSession(who: string, { expects, faults }: Script, { names }: S
  * When any of a participant's machines is neither idle nor finished.
  * @param countsSession whether an open session alone counts. Otherwise a fault of an idle session would earn an all-clear for the work.
  */
-export function activeTimes(
-  who: string,
-  countsSession: boolean,
-  { trace, words }: RunView,
-  setup: Pick<Setup, 'starts'>,
-): Interval[] {
+function activeTimes(who: string, countsSession: boolean, { trace, words }: RunView, setup: Setup): Interval[] {
   const times: Interval[] = [];
   const open = new Map<string, Interval>();
   const close = (actor: string, atMs: number) => {

@@ -121,7 +121,7 @@ test.each([
   [`${lock} | 2 s: pause ana for 20 s | expect no late write after 60 s`, 'After 60 s, nobody tries to write.'],
   [`${lock} | 2 s: kill ana | 3 s: kill bo | expect the job runs at most once`, 'Nobody comes to the end of the work.'],
   [`${lock} | kill server-1 | expect at most 1 holds the lock`, 'Nobody ever gets the lock.'],
-  [`${lock} | kill server-1 | expect nobody expires`, 'Nobody ever connects.'],
+  [`${lock} | 0 s: kill server-1 | expect nobody expires`, 'Nobody ever connects.'],
   ['ana and bo stand for leader | kill server-1', 'Nobody ever leads.'],
   ['web calls api every 1 s | kill web', 'No call is made.'],
 ])('work that never runs is not tested: %s', (text, reason) => {

@@ -1,6 +1,6 @@
 import { counted } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
-import { kindNames, type SearchKind, searchKinds } from './candidates.ts';
+import { kindNames, type SearchKind, searchKinds } from '../../analysis/search/candidates.ts';
 
 /**
  * @param tried the kinds of fault that were run.

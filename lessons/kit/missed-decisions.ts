@@ -1,0 +1,47 @@
+/** Finds the faults that were added to a lesson's run, and hit nothing. One of a message that is never sent is refused earlier. */
+import { endMsOf, recordsOfKind, stepsOf } from '../../core/analysis/facts/steps.ts';
+import { shapeOf } from '../../core/analysis/search/attempts.ts';
+import { type StateMark, wordsFor } from '../../core/pictures/frame/reading/words.ts';
+import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
+import { type Decision, formatDecision } from '../../core/simulator/scenario/decision.ts';
+import { type Fault, isServer, partiesOf } from '../../core/simulator/scenario/faults.ts';
+import type { Actors } from '../../core/kernel/actor.ts';
+import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import type { Model } from './model.ts';
+import { actorsIn, type Choices, play } from './run.ts';
+
+const restingMarks: readonly StateMark[] = ['idle', 'done', 'lost'];
+
+/** @returns a sentence for each. */
+export function missedDecisions(model: Model, choices: Choices, trace: Trace): string[] {
+  const changesNothing = (decision: Decision): boolean => {
+    const without = play(model, { ...choices, decisions: choices.decisions.filter((other) => other !== decision) });
+    return shapeOf(without.records) === shapeOf(trace.records);
+  };
+  return choices.decisions.flatMap((decision) => {
+    const why = decision.type === 'fault' ? whyIdle(decision.fault, actorsIn(model, trace), trace) : undefined;
+    // A client with nothing to do may still own a znode that others wait for.
+    if (why === undefined || !changesNothing(decision)) return [];
+    return `The fault ${formatDecision(decision)} hits nothing: ${why}.`;
+  });
+}
+
+function whyIdle(fault: Fault, actors: Actors, trace: Trace): string | undefined {
+  if (fault.fromMs > endMsOf(trace)) return 'the run is over by then';
+  const isDone = (who: string) => isDoneAt(who, fault.fromMs, actors, trace);
+  const targets = partiesOf(fault).filter((who) => !isServer(who));
+  if (targets.length > 0) return targets.some(isDone) ? 'its target has nothing left to do' : undefined;
+  return Object.keys(actors).map(participantOf).every(isDone) ? 'the work is over' : undefined;
+}
+
+/** A client of ZooKeeper can be busy without a step, as a leader is. Its heartbeats don't count. */
+function isDoneAt(who: string, fromMs: number, actors: Actors, trace: Trace): boolean {
+  const own = Object.keys(actors).filter((actor) => participantOf(actor) === who && machineOf(actor) !== 'session');
+  const isCalled = recordsOfKind(trace, 'send').some(({ atMs, to }) => atMs >= fromMs && own.includes(to));
+  const lastSteps = own.flatMap((actor) => stepsOf(trace, actor).at(-1) ?? []);
+  if (isCalled || lastSteps.some(({ atMs }) => atMs >= fromMs)) return false;
+  if (!(`${who}/session` in actors)) return true;
+  const words = wordsOf(actors);
+  return lastSteps.every(({ actor, to }) => restingMarks.includes(wordsFor(words, actor, to).mark));
+}
