@@ -30,7 +30,7 @@ export interface Verdict {
   offer?: string;
   /** Everything is as expected and no harm is done, so a search for faults makes sense. */
   isWell?: boolean;
-  /** It is true, but no all-clear: there is a split brain, a load that can't last, or nothing was at risk. */
+  /** It is true, but no all-clear: there is a split brain, a load that can't last, or a line that proves nothing. */
   hasWarning?: boolean;
 }
 
@@ -46,8 +46,8 @@ export function verdictOf(played: JudgedScript, coverage = coverageOf(played)): 
   if (verdict?.is !== 'true' || played.judged!.some(({ isClose }) => isClose)) return verdict;
   const [run, setup] = [played.run!, played.setup!];
   const isWell = !verdict.hasWarning && !troubleIn(run, setup);
-  const isRiskless = coverage.caveats.some(({ code }) => code === 'not-at-risk');
-  return { ...verdict, isWell, ...(isRiskless && { hasWarning: true }) };
+  const lacksEvidence = coverage.untested.length > 0 || coverage.caveats.some(({ code }) => code === 'not-at-risk');
+  return { ...verdict, isWell, ...(lacksEvidence && { hasWarning: true }) };
 }
 
 /** The verdict's words. For a text that is true, this skips the search for other harm, which takes long in a long run. */

@@ -9,9 +9,9 @@ export function watchResponse(sandbox: CodeSandbox, { status, headers }: Respons
   if (!busyStatuses.includes(status) || headers.has(name)) return;
   for (const method of ['get', 'has'] as const) {
     const read = headers[method].bind(headers);
-    const value = (asked: string) => {
+    const value = (asked: unknown) => {
       if (String(asked).toLowerCase() === name) sandbox.lackedRetryAfter ??= status;
-      return read(asked);
+      return read(asked as string);
     };
     Object.defineProperty(headers, method, { value, configurable: true, writable: true });
   }
