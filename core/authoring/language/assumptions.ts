@@ -509,12 +509,12 @@ function modelRules({ clients, resources, played, faults, setup }: Context): Fou
   ];
 }
 
-/** No sentence sets the end of a run: `show` sets only that of its figure. */
 /** Most harm needs a fault, so a verdict without one says little. */
 function calm({ played }: Context): Found {
   return [!hasFault(played.script) && { says: 'no fault' }];
 }
 
+/** No sentence sets the end of a run: `show` sets only that of its figure. */
 function wholeRun(context: Context): Found {
   const {
     played: { run, figure },
