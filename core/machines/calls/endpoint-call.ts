@@ -11,6 +11,7 @@
  */
 
 import { assign, emit, setup } from 'xstate';
+import { appended } from '../appended.ts';
 import { types, post, type Post } from '../plan.ts';
 import { fromEndpointAnswer, forwardedCall, settled } from './layer.ts';
 import type { Call, Cancel, EndpointAnswer, Settled, Asking } from './layer.ts';
@@ -39,7 +40,7 @@ export const endpointCallMachine = setup({
     }),
     note: assign(({ context, event }) => {
       const { call, from } = event as Call;
-      return { asking: [...context.asking, { call, from }] };
+      return { asking: appended(context.asking, { call, from }) };
     }),
     settle: emit(({ context, event }) =>
       settled(askingOf(context, event)!, fromEndpointAnswer(event as EndpointAnswer)),

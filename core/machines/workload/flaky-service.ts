@@ -30,6 +30,7 @@
  */
 
 import { setup } from 'xstate';
+import { appended } from '../appended.ts';
 import {
   accepted,
   unavailableStatus,
@@ -169,7 +170,7 @@ export const flakyServiceMachine = setup({
     ),
     hold: act((context, { call, from }: Asked) => {
       const { status, ...counts }: Admission = context.isHttp || context.toFail?.length ? admit(context) : {};
-      return updates({ ...counts, held: [...context.held, { call, from, ...(status && { status }) }] });
+      return updates({ ...counts, held: appended(context.held, { call, from, ...(status && { status }) }) });
     }),
     thaw: act((context, { calls }: Thawed) => answerHeld(context, calls)),
     forget: act((): Step => updates({ serving: [], held: [] })),
