@@ -263,7 +263,7 @@ test('a rate over all calls refuses nobody either; the sliding window is what se
 test.each([
   ['busy', { failing: 0 }, /^No harm done/],
   ['busy', { failing: 10 }, /^Lucky: the run ends with the count at 2,/],
-  ['busy-in-a-row', { failing: 10 }, /^No harm done/],
+  ['busy-in-a-row', { failing: 10 }, /^The breaker stays closed, and 2 of \d+ calls fail\.$/],
   ['busy-by-rate', { outage: 1 }, /^The breaker opens .+, and the outage costs \d+ calls/],
 ])('what happened in %s with %o', (variant, knobs, says) => {
   expect(whatHappened(lesson, runOf(lesson, variant, 7, knobs)).says).toMatch(says);

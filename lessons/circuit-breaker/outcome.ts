@@ -8,10 +8,17 @@ import { isIn } from '../../core/pictures/frame/figure/spans.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
+import { at, share, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { LessonFindings, OutcomeNote, OutcomeReader } from '../kit/outcome/outcome.ts';
 import { luck } from '../kit/outcome/work.ts';
-import { needlessRefusals, closedWhileHung, lostIn, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
+import {
+  answersWhileHealthy,
+  needlessRefusals,
+  closedWhileHung,
+  lostIn,
+  opensOnlyWhenSick,
+  stuckHalfOpen,
+} from './checks.ts';
 import { serviceOutages } from './two-servers.ts';
 
 /** How long a breaker may take to notice an outage, or the end of one. */
@@ -115,3 +122,13 @@ export function stillCounting(rulesIn: (trace: Trace) => BreakerRules): OutcomeR
     return isCounting ? `the run ends with the count at ${formatCount(failures)}, and it only goes up` : undefined;
   });
 }
+
+/** A breaker that rightly stays closed still passes the service's failures on to the callers. */
+export const strayFailures: OutcomeReader = (trace) => {
+  const steps = breakerSteps(trace);
+  const failed = lostIn(steps);
+  if (failed === 0 || openingsOf(trace).length > 0 || answersWhileHealthy(trace).verdict !== 'holds') return [];
+  const calls = steps.filter(({ ended }) => ended).length;
+  const heading = ['The breaker stays closed', `and ${share(failed, calls, 'calls', ['fails', 'fail'])}.`];
+  return [topic('failed', 'Failed while the breaker is closed')('open', counted(failed, 'calls'), heading)];
+};

@@ -108,6 +108,13 @@ test('a short outage spares a call without a timeout only by luck', () => {
   expect(says('each')).toMatch(/^No harm done/);
 });
 
+test.each([
+  ['each', 'No harm done. Every call returns by its deadline, with an error.'],
+  ['pool-timeout', 'No harm done. Every call returns by its deadline, 47 of them with an error.'],
+])('the outcome of %s counts the errors that its customers are spared', (variant, says) => {
+  expect(whatHappened(lesson, runOf(lesson, variant, lesson.seed)).says).toBe(says);
+});
+
 const call = (number: number): Line => ['ana/poller', 'start', 'asking', { type: 'call', call: `ana#${number}` }];
 
 /** A call that ends like this after so many milliseconds, and a deadline of 200 ms. */

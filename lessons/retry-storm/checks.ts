@@ -1,12 +1,13 @@
 import { harmAt, missedDeadline } from '../../core/analysis/check/harm.ts';
 import { outagesOf, deathOf } from '../../core/analysis/facts/faults.ts';
-import { requestsIn, isAnswered, callsTo } from '../../core/analysis/facts/calls.ts';
+import { requestsIn, isAnswered, callsOf, callsTo } from '../../core/analysis/facts/calls.ts';
 import { isComplete, stepsInto, stepsOf, endMsOf, type Step } from '../../core/analysis/facts/steps.ts';
 import { type Check, holdsSoFar, noneOf } from '../../core/analysis/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
+import { formatDuration } from '../../core/text/duration.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { topic, recordOf } from '../kit/outcome/note.ts';
+import { topic, recordOf, share } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { doneIf, luck } from '../kit/outcome/work.ts';
 
@@ -152,3 +153,20 @@ export function stormLingers(trace: Trace): boolean {
 export const luckyRecovery: OutcomeReader = luck((trace) =>
   stormLingers(trace) ? 'the retries outlast the slowdown, but the model happens to catch up' : undefined,
 );
+
+/** A recovery doesn't make up for the questions that failed or waited before it. */
+export const costOfRecovery: OutcomeReader = (trace, { goal }) => {
+  if (goal.verdict !== 'holds' || questionsAnswered(trace).verdict !== 'holds') return [];
+  const questions = callsOf(trace, 'users/client');
+  const failed = questions.filter((call) => call.answer && !isAnswered(call));
+  const late = questions.filter((call) => !failed.includes(call) && call.tookMs > inTimeMs);
+  const limit = `over ${formatDuration(inTimeMs)}`;
+  const costs = [
+    failed.length > 0 && share(failed.length, questions.length, 'questions', ['fails', 'fail']),
+    late.length > 0 && share(late.length, questions.length, 'questions', [`waits ${limit}`, `wait ${limit}`]),
+  ].filter(Boolean);
+  if (costs.length === 0) return [];
+  const note = topic('cost', `Failed, or waited ${limit}`);
+  const heading = ['The model recovers', `but ${costs.join(', and ')}.`];
+  return [note('open', counted(failed.length + late.length, 'questions'), heading)];
+};

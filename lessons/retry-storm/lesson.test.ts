@@ -76,9 +76,14 @@ test('the stage counts the queued calls that have timed out', { tags: 'long' }, 
 
 test.each([
   ['one', 5, /^Lucky: the retries outlast/],
-  ['both', 5, /^No harm done/],
-  ['bounded', 5, /^No harm done/],
+  ['both', 7, /^The model recovers, but 20 of 140 questions fail\.$/],
+  ['bounded', 7, /^The model recovers, but 10 of 140 questions wait over 5 s\.$/],
   ['told', 7, /^Ana gets no answer/],
 ])('what happened in %s under seed %i', (variant, seed, says) => {
   expect(whatHappened(lesson, runOf(lesson, variant, seed)).says).toMatch(says);
+});
+
+test('a slowdown that costs no question does no harm', () => {
+  const { says } = whatHappened(lesson, runOf(lesson, 'both', lesson.seed, { stumbleMs: 0 }));
+  expect(says).toBe('No harm done. The model recovers.');
 });

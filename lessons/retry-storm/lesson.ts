@@ -12,6 +12,7 @@ import { numbers } from './numbers.ts';
 import {
   answersAgain,
   callsForOne,
+  costOfRecovery,
   noneForNobody,
   fewRepeats,
   luckyRecovery,
@@ -202,7 +203,7 @@ network delay 0 ms
 expect the model never recovers`,
     ranges: { perSecond: [1, 3], stumbleMs: [500, 20_000] },
   },
-  outcome: [storm, luckyRecovery],
+  outcome: [storm, luckyRecovery, costOfRecovery],
   goal: 'gets-up',
   work: questionsAnswered,
   claims: {

@@ -22,7 +22,7 @@ export function callOutcomes(callers: RegExp, patience: number | string): Outcom
     if (made.length === 0) return [topic('answered', 'Calls')('plain', 'none', 'Nobody makes a call.')];
     const answered = made.filter(isAnswered).length;
     const heading = `${share(answered, made.length, 'calls', ['is answered', 'are answered'])}.`;
-    const failed = made.filter((call) => call.answer && !isAnswered(call)).length;
+    const failed = made.filter(hasFailed).length;
     const fail = `${share(failed, made.length, 'calls', ['fails or is turned away', 'fail or are turned away'])}.`;
     // Against a deadline, an error in time is what the caller asked for.
     const failures = topic('failed', 'Failed or turned away')(
@@ -40,6 +40,7 @@ export function callOutcomes(callers: RegExp, patience: number | string): Outcom
   };
 }
 
+const hasFailed = (call: CallMade): boolean => call.answer !== undefined && !isAnswered(call);
 const longestOf = (made: readonly CallMade[]) => made.reduce((a, b) => (b.tookMs > a.tookMs ? b : a));
 
 function lateCalls(trace: Trace, late: readonly CallMade[], limitMs: number, text: string): Harm[] {
@@ -64,13 +65,20 @@ function waits(trace: Trace, made: readonly CallMade[], patienceMs: number): Out
 /** A call that ends this soon after its deadline is on time. */
 const graceMs = 100;
 
+function onTime(made: readonly CallMade[]): string {
+  const failed = made.filter(hasFailed).length;
+  if (failed === 0) return 'Every call returns by its deadline.';
+  const which = failed === made.length ? '' : `${formatCount(failed)} of them `;
+  return `Every call returns by its deadline, ${which}with an error.`;
+}
+
 function overdue(trace: Trace, made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
   const note = topic('late', 'Deadline missed');
   const late = made.filter((call) => call.tookMs > deadlineMs + graceMs);
   const slowest = longestOf(made);
   const length = formatDuration(slowest.tookMs);
   const longest = topic('longest', 'Longest call')('plain', length);
-  if (late.length === 0) return [note('well', 'no', 'Every call returns by its deadline.'), longest];
+  if (late.length === 0) return [note('well', 'no', onTime(made)), longest];
   const what = slowest.answer ? `takes ${length}` : `hasn’t returned after ${length}`;
   const heading = `A call with a deadline of ${formatDuration(deadlineMs)} ${what}.`;
   const harms = lateCalls(trace, late, deadlineMs, `the call is past its deadline of ${formatDuration(deadlineMs)}.`);
