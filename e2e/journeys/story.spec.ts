@@ -80,10 +80,19 @@ test('Enter on the page goes on, and the progress bar is one stop for Tab', asyn
   await expect(page.getByRole('link', { name: 'Explore this run' })).toBeFocused();
 });
 
-test('a link to a try in an ending that has changed opens the beat with that fault', async ({ page }) => {
-  await openBeat(page, 'kazoo-retry.html#9?from=1000&for=4000');
-  await expect(beatHeading(page)).toHaveText('How long can the call take?');
-  await expect(page.getByRole('slider').first()).toHaveAttribute('aria-valuenow', '4000');
+test('a stored link to a try in a retold lesson opens its run in Explore', async ({ page }) => {
+  const notice = page.getByText('This is the run from your link.');
+  await page.goto('clocks.html#6?option=accurate');
+  await expect(notice).toBeVisible();
+  await expect(page).toHaveURL(/explore\.html#\/clocks\/accurate\?.*stampedMs=1100/);
+  await page.getByRole('link', { name: 'retold' }).click();
+  await expect(beatHeading(page)).toHaveText('What saves the correction?');
+  // The lesson is open already, so only the fragment changes.
+  await page.goto('clocks.html#8?value=3300');
+  await expect(notice).toBeVisible();
+  await expect(page).toHaveURL(/explore\.html#\/clocks\/as-written\?.*stampedMs=3300.*beside=corrected/);
+  await page.goBack();
+  await expect(beatHeading(page)).toHaveText('What saves the correction?');
 });
 
 test('a link and Back show a beat at rest, and an answer survives a reload', { tag: '@engines' }, async ({ page }) => {
@@ -163,10 +172,10 @@ test('a call on the stage stands right above the same call on the timeline', asy
 
 test('workers with a retry deadline never back off, and workers with a timeout do', async ({ page }) => {
   const stage = page.locator('.run-stage');
-  await openBeat(page, 'kazoo-retry.html#6?option=sooner');
+  await openBeat(page, 'kazoo-retry.html#20?option=sooner');
   await expect(stage.getByText('0 backing off', { exact: true })).toBeVisible();
   await expect(stage.getByText(/^\d+ gave up$/)).toBeVisible();
-  await openBeat(page, 'kazoo-retry.html#6?option=each');
+  await openBeat(page, 'kazoo-retry.html#20?option=each');
   await expect(stage.getByText('16 served')).toBeVisible();
   await expect(stage.getByText(/^[12]\d backing off$/)).toBeVisible();
 });

@@ -222,7 +222,7 @@ for (const name of ['Play', 'Faster'])
   });
 
 test('the thing that a goal names takes the drag, by mouse and by touch', async ({ page }) => {
-  await openBeat(page, 'clocks.html#3');
+  await openBeat(page, 'clocks.html#18');
   const clock = (await page.locator('[data-stage-drag]').boundingBox())!;
   const at = (offset: number) => ({ x: clock.x + 20 + offset, y: clock.y + 60 });
   await page.mouse.move(at(0).x, at(0).y);

@@ -10,7 +10,7 @@ const story = `speed: 8
 fault: freeze at 2 s for 20 s
 drag: length 1 s to 57 s by 1 s
 - long-session: Patient.
-- corrected {#numbered} ✓: Fenced.
+- corrected ✓: Fenced.
 - goal until harm [long-session, 50 s]: Drag until one breaks.
 - goal corrected and long-freeze [corrected, 50 s]: Try that on the other.
 - else: Frozen {fault-length}.
@@ -63,10 +63,6 @@ test('a link keeps the fix and the fault, whatever else is appended to it', asyn
   const query = 'option=corrected&from=2000&for=57000';
   expect((await dragAfter('corrected')).query()).toBe(query);
   expect((await open(`${query}&utm=x`)).status().verdict).toMatchObject({ html: 'Frozen 57\u00a0s.', mark: 'holds' });
-});
-
-test('a link to a remedy that was replaced opens its replacement', async () => {
-  expect((await open('option=numbered&from=2000&for=57000')).query()).toBe('option=corrected&from=2000&for=57000');
 });
 
 test.each(['option=other', 'value=3', 'for=5000', 'from=2000&for=', 'from=2000&for=1e9', 'from=9&for=5000'])(

@@ -17,8 +17,7 @@ export function parsePick(script: BeatScript, query: string): ReaderPick | undef
   const parameters = new URLSearchParams(query);
   const number = (name: string): number => Number(parameters.get(name) || NaN);
   const pick: ReaderPick = {};
-  const option = parameters.get('option');
-  if (option !== null) pick.option = script.options.find(({ was }) => was === option)?.id ?? option;
+  if (parameters.has('option')) pick.option = parameters.get('option')!;
   if (parameters.has('value')) pick.value = number('value');
   if (parameters.has('from') || parameters.has('for')) pick.timing = { fromMs: number('from'), forMs: number('for') };
   const hasOption = pick.option === undefined || script.options.some(({ id }) => id === pick.option);

@@ -20,6 +20,8 @@ export interface Story<AnyBeat = Beat> {
   snippets?: Snippet[];
   /** Previous versions of its question, oldest first, to which readers may have a stored answer. */
   earlier?: EarlierQuestion[];
+  /** The beats whose replacements play other runs, for the stored links to tries in them. */
+  earlierTries?: EarlierTries[];
   /** The name of the lesson's drawing, whose painter its page loads; the build adds it. */
   drawing?: string | undefined;
   /** The build adds them. */
@@ -52,6 +54,13 @@ export interface Snippet {
 export interface EarlierQuestion {
   heading: string;
   choices: Pick<Choice, 'id' | 'text'>[];
+}
+
+/** The runs that a reader could try in a beat that has been replaced. */
+export interface EarlierTries extends BeatIds {
+  script: BeatScript;
+  /** In an ending: the variant that played beside the script's. */
+  beside?: string | undefined;
 }
 
 interface Words extends BeatIds {
@@ -144,8 +153,6 @@ export interface BeatScript extends StoryRun {
 /** A press, or a remedy. */
 export interface StoryOption extends StoryRun {
   id: string;
-  /** The remedy that it replaced, which links may still name. */
-  was?: string;
   label: string;
   /** The box that a press acts on. A remedy has none. */
   box?: string;

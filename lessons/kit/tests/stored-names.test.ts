@@ -62,17 +62,13 @@ function primerNames(primer: Primer): Names {
 function storyNames(id: string): Names {
   const text = readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8');
   const beats = beatsIn(text, () => undefined);
-  const former = new URL(`../../${id}/earlier/question.md`, import.meta.url);
-  const asked = [
-    ...beats.filter(({ kind }) => kind === 'ask'),
-    ...(existsSync(former) ? beatsIn(readFileSync(former, 'utf8'), () => undefined) : []),
-  ];
+  const asked = [...beats.filter(({ kind }) => kind === 'ask'), ...earlierBeats(id, 'question.md')];
   const caseBeat = beats.find(({ kind }) => kind === 'new case');
   const newCase = caseBeat && newCaseIn(caseBeat, choiceOf, () => undefined);
   const caseAnswers = newCase?.choices.map((choice) => choice.id) ?? [];
   return {
     beats: beats.flatMap(idsOfBeat).map(Number),
-    controls: beats.flatMap((beat) => controlsOf(id, beat)).sort(),
+    controls: unique([...beats, ...earlierBeats(id, 'tries.md')].flatMap((beat) => controlsOf(id, beat))),
     answers: asked
       .flatMap(({ items }) => items.filter((item) => !scriptItemIn(item.key, '')))
       .map((item) => choiceOf(item).id),
@@ -83,6 +79,11 @@ function storyNames(id: string): Names {
   };
 }
 
+function earlierBeats(id: string, name: string): BeatText[] {
+  const file = new URL(`../../${id}/earlier/${name}`, import.meta.url);
+  return existsSync(file) ? beatsIn(readFileSync(file, 'utf8')) : [];
+}
+
 /** A link to a beat that another has replaced opens with the other's controls. */
 function controlsOf(lesson: string, beat: BeatText): string[] {
   const under = (id: string) => optionsOf(beat).map((option) => `${id}/${option}`);
@@ -90,12 +91,12 @@ function controlsOf(lesson: string, beat: BeatText): string[] {
   return [...under(beat.id), ...inherited];
 }
 
-/** A press is stored by its label, and a remedy by its variant, or by the one that it replaced. A question's link stores neither. */
+/** A press is stored by its label, and a remedy by its variant. A question's link stores neither. */
 function optionsOf({ kind, settings, items }: BeatText): string[] {
   if (kind === 'remedies')
     return items
       .filter(({ key }) => !scriptItemIn(key, '') && !key.endsWith('/note'))
-      .flatMap(({ key }) => [key.split(' ')[0]!, ...(/(?<= \{#)[^}]+/.exec(key) ?? [])]);
+      .map(({ key }) => key.split(' ')[0]!);
   return settings.filter(({ key }) => key === 'press' && kind !== 'ask').map(({ text }) => text.replace(/ ✓$/, ''));
 }
 

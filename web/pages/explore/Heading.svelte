@@ -54,6 +54,9 @@
         <span class="capitalized">{visit.comparison.titles[1]}.</span>
         {run.beside === 'recorded' ? 'A recording can’t be changed.' : 'Only the first run can be changed.'}
         {@render action('Back to the first run', () => visit.showOther(false))}
+      {:else if run.isRetold}
+        This is the run from your link. The lesson has since been
+        <a href="./{run.lesson.id}.html#{run.beat ?? ''}">retold</a>.
       {:else if run.beside}
         {#if debugging.view === 'timeline'}Two runs on one axis.{:else}<span class="capitalized">
             {visit.comparison.titles[0]}.

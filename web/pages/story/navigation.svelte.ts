@@ -1,6 +1,5 @@
 import { type BeatIds, idsOfBeat } from '../../../lessons/kit/story/beat-ids.ts';
 import type { BeatBookmark } from '../../player/beat-source.ts';
-import { parsePick } from '../../player/pick-link.ts';
 import { markSeen, reachedIn, writeLastPlace } from '../../storage/storage.ts';
 import { type Course, placeIn, skipsIn } from '../course/course.ts';
 import type { BeatVisit, PageStory } from './beat-players.ts';
@@ -73,8 +72,7 @@ export class Navigation {
   #arrive(hash: string, isAtRest: boolean): BeatVisit {
     const { id, beats } = this.#story;
     const named = beatIn(hash, beats);
-    const query = named === undefined ? undefined : hash.split('?')[1];
-    const at = beatWithTry(beats, named ?? 0, query);
+    const at = named ?? 0;
     this.isLost = named === undefined;
     // A primer counts as read at its last run.
     const counted = beats.filter((beat) => beat.id !== 'end').map(idsOfBeat);
@@ -84,16 +82,8 @@ export class Navigation {
     const saved = typeof history === 'undefined' ? null : (history.state as SavedVisit | null);
     const memory =
       this.#bookmarks[at]?.memory ?? (saved?.beat === JSON.stringify(beats[at]) ? saved.memory : undefined);
-    return { at, query, isAtRest, memory };
+    return { at, query: named === undefined ? undefined : hash.split('?')[1], isAtRest, memory };
   }
-}
-
-/** An ending may since have got another handle. A link to a try in it then opens the first beat that has the old one. */
-function beatWithTry(beats: PageStory['beats'], named: number, query = ''): number {
-  const ending = beats[named]!;
-  if (ending.kind !== 'end' || ending.runs.every(({ script }) => parsePick(script, query))) return named;
-  const at = beats.findIndex((beat) => beat.kind === 'your-turn' && parsePick(beat.script, query));
-  return at < 0 ? named : at;
 }
 
 /**

@@ -11,7 +11,7 @@ import { choicesOf, playForViews } from '../../run.ts';
 import { recordAfter } from '../../story/events.ts';
 import { faultMoment, fillIn, firstRecordOf, untilIn } from '../../story/numbers.ts';
 import { isCalledFor } from '../../story/replies.ts';
-import type { BeatScript, FaultTiming, ReaderPick, StoryRun } from '../../story/story.ts';
+import type { BeatScript, FaultTiming, ReaderPick, StoryOption, StoryRun } from '../../story/story.ts';
 import { isUnfixed, timingOf } from './pick.ts';
 
 /** Runs a variant under the lesson's seed. It should remember its runs. */
@@ -41,8 +41,12 @@ export function simulatorOf(lesson: Lesson): StorySimulator {
   );
 }
 
-export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, simulate: StorySimulator): PickedRun {
-  const option = script.options.find(({ id }) => id === (pick.option ?? script.variant));
+function optionOf(script: BeatScript, pick: ReaderPick): StoryOption | undefined {
+  return script.options.find(({ id }) => id === (pick.option ?? script.variant));
+}
+
+export function runOfPick(lesson: Lesson, script: BeatScript, pick: ReaderPick): PickedRun['run'] {
+  const option = optionOf(script, pick);
   const timing = timingOf(script, pick);
   const fault = timing && lesson.story.timedFaults[script.fault!.id]!.apply(timing);
   const knobs = {
@@ -51,9 +55,15 @@ export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, 
     ...(pick.value !== undefined && { [(script.values ?? script.drag)!.knob!]: pick.value }),
     ...fault?.knobs,
   };
-  const run = { variant: (option ?? script).variant, knobs, decisions: fault?.decisions ?? [] };
+  return { variant: (option ?? script).variant, knobs, decisions: fault?.decisions ?? [] };
+}
+
+export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, simulate: StorySimulator): PickedRun {
+  const option = optionOf(script, pick);
+  const timing = timingOf(script, pick);
+  const run = runOfPick(lesson, script, pick);
   const runOf = (name: string): Trace =>
-    simulate(name === 'ghost' ? (script.ghost ?? script.variant) : name, knobs, run.decisions);
+    simulate(name === 'ghost' ? (script.ghost ?? script.variant) : name, run.knobs, run.decisions);
   const trace = runOf(run.variant);
 
   function holds(condition: string): boolean {
