@@ -23,8 +23,10 @@ function storyOnSite(id: string): Story {
   return JSON.parse(/id="story">(.*?)<\/script>/s.exec(page)![1]!) as Story;
 }
 
-function runIn(lesson: Lesson, link: string): RunAddress {
-  const address = parseAddress(link.slice(link.indexOf('#')), [dataOf(lesson)]);
+const lessonData = lessons.map(dataOf);
+
+function runIn(link: string): RunAddress {
+  const address = parseAddress(link.slice(link.indexOf('#')), lessonData);
   if (address.page !== 'lesson') throw new Error(`${link} opens ${JSON.stringify(address)}`);
   return address.run;
 }
@@ -34,7 +36,7 @@ function runsOpened(lesson: Lesson, hash: string): RunAddress[] {
   const story = storyOnSite(lesson.id);
   const earlier = earlierTryIn(story, hash);
   if (earlier) {
-    const run = runIn(lesson, linkToEarlierTry(lesson.id, earlier, takeWords(lesson, earlier.script, earlier.pick)));
+    const run = runIn(linkToEarlierTry(lesson.id, earlier, takeWords(lesson, earlier.script, earlier.pick)));
     return [run, besideOf(run)].filter((shown) => shown !== null);
   }
   const [id = '', query = ''] = hash.slice(1).split('?');
@@ -42,7 +44,7 @@ function runsOpened(lesson: Lesson, hash: string): RunAddress[] {
   const played = beat.kind === 'end' ? beat.runs : [beat].filter((staged) => 'script' in staged);
   return played.flatMap(({ script }) => {
     const pick = parsePick(script, query);
-    return pick ? [runIn(lesson, linkToTake(lesson.id, runOfPick(lesson, script, pick), 0, id))] : [];
+    return pick ? [runIn(linkToTake(lesson.id, runOfPick(lesson, script, pick), 0, id))] : [];
   });
 }
 
