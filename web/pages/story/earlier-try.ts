@@ -8,7 +8,7 @@ import { linkToTake } from '../../player/take-link.ts';
 import { createTakeSource } from '../../run/takes.ts';
 import type { PageStory } from './beat-players.ts';
 
-export interface EarlierTry extends EarlierTries {
+interface EarlierTry extends EarlierTries {
   pick: ReaderPick;
 }
 
