@@ -4,7 +4,7 @@ import { isMadeFor, type Call } from '../../machines/calls/layer.ts';
 import type { Layer } from '../../machines/stack/stack.ts';
 import type { StepRecord, Typed } from '../../trace/record.ts';
 
-interface TimeLimit {
+export interface TimeLimit {
   owner: string;
   option: string;
   ms: number;
@@ -45,11 +45,18 @@ export class TimeLimits {
     return limit && `it took too long (${limit.owner}'s ${limit.option} is ${limit.ms})`;
   }
 
-  follow(layer: Layer, step: StepRecord): void {
-    if (!(layer.name in overallOptions)) return;
+  /** @returns the limit that expires at this step, if any. */
+  follow(layer: Layer, step: StepRecord): TimeLimit | undefined {
+    if (!(layer.name in overallOptions)) return undefined;
     if (step.event.type === 'call') this.#begin(layer, step);
     const limits = this.#machines.get(step.actor)!;
-    if (step.event.type.startsWith('xstate.after.') && step.from! in optionsByState) this.#expired = limits.armed;
+    const isExpiry = step.event.type.startsWith('xstate.after.') && step.from! in optionsByState;
+    if (isExpiry) this.#expired = limits.armed;
+    this.#arm(layer, step, limits);
+    return isExpiry ? this.#expired : undefined;
+  }
+
+  #arm(layer: Layer, step: StepRecord, limits: MachineLimits): void {
     const option = optionsByState[step.to];
     if (!option || !step.set) return;
     const own = limitOf(layer, option);

@@ -3,7 +3,7 @@ import { abortDueSignals } from '../client/checked-signal.ts';
 import { isErrorResponse } from '../wire/http-response.ts';
 import { outside, PolicyHost, type StackedPolicy, type CallProgress, type CallStep } from './host.ts';
 import { cancelled, openForSlowness, PolicyError, type ErrorMeaning } from './policy-error.ts';
-import { TimeLimits } from './time-limits.ts';
+import { TimeLimits, type TimeLimit } from './time-limits.ts';
 
 /** Passed to a function as its last argument, if it declares one more parameter than it is called with. */
 export interface CallContext {
@@ -179,10 +179,11 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
 function callerEnds(pending: Map<string, PendingCall>) {
   return {
     isAwaited: (): boolean => pending.size > 0,
-    stepped({ call, layer, record }: CallStep): void {
+    stepped({ call, layer, record }: CallStep): TimeLimit | undefined {
       const caller = pending.get(rootCallOf(call));
-      caller?.limits.follow(layer, record);
+      const expired = caller?.limits.follow(layer, record);
       caller?.prepared.onStep?.(layer, record);
+      return expired;
     },
     settled({ call, outcome }: Settled): void {
       const caller = pending.get(call);
