@@ -32,13 +32,13 @@ export const apis: Api[] = typed.map(({ path, file }) => {
   return { entry, page, names: new Map(names) };
 });
 
-/** A module's exports, or a script's globals. */
+/** A module's exports, or a script's globals, without those of Node that it only overloads. */
 function symbolsOf(source: ts.SourceFile): ts.Symbol[] {
   const module = checker.getSymbolAtLocation(source);
   if (module) return checker.getExportsOfModule(module);
   return checker
     .getSymbolsInScope(source, ts.SymbolFlags.Value)
-    .filter(({ declarations }) => declarations?.some((node) => node.getSourceFile() === source));
+    .filter(({ declarations }) => declarations?.every((node) => node.getSourceFile() === source));
 }
 
 function resolved(symbol: ts.Symbol): ts.Symbol {

@@ -19,6 +19,7 @@ export { progressOf } from './progress.ts';
 export { http } from './http.ts';
 export { PolicyError, type ErrorMeaning } from './policy-error.ts';
 export type { CallContext, CallOptions } from './work.ts';
+export type { MoreSignatures } from './wrapper-types.ts';
 export type { StateChange } from './host.ts';
 
 export { aimd, gradient2, vegas } from '../../machines/limit/adaptive-limit-rules.ts';

@@ -1,7 +1,14 @@
 /** The wrappers as promise actors, for a machine to `invoke` with `onDone` and `onError`. */
 
 import { createActor, fromPromise, toPromise } from 'xstate';
-import type { AnyActorLogic, AnyActorRef, EventObject, NonReducibleUnknown, PromiseActorLogic } from 'xstate';
+import type {
+  AnyActorLogic,
+  AnyActorRef,
+  EventObject,
+  NonReducibleUnknown,
+  PromiseActorLogic,
+  StateMachine,
+} from 'xstate';
 import { clockOf, isPromiseLogic, parentOf, withReceiver } from '../../kernel/xstate-internals.ts';
 import { inheritCheck } from '../client/checked-signal.ts';
 import { responseOf, statusOf } from '../wire/http-response.ts';
@@ -26,10 +33,13 @@ export interface WorkArgs<Input = NonReducibleUnknown> {
 
 /** The part of a machine's type that says what it takes and returns. */
 interface MachineOf<Input, Output> {
-  /** Excludes promise actors, whose output would be inferred as `undefined`. */
-  root: unknown;
-  getInitialSnapshot(scope: never, input: Input | undefined): { output: Output | undefined };
+  /** Excludes promise actors, whose output would be inferred as `undefined`. Unlike a parameter, it keeps an input's `undefined`. */
+  provide(implementations: never): MachineTaking<Input>;
+  getInitialSnapshot(scope: never, input: never): { output: Output | undefined };
 }
+
+// oxlint-disable-next-line typescript/no-explicit-any -- as in XState's own AnyStateMachine
+type MachineTaking<Input> = StateMachine<any, any, any, any, any, any, any, any, any, Input, any, any, any, any>;
 
 /** A function like that of `fromPromise`, a promise actor, a machine that finishes, or `http(fetch)`. */
 export type InvokedWork<Input, Output> =

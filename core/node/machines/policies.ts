@@ -30,23 +30,23 @@ import { breakerChanges, sharedNames, stackShape, wrapperShapes } from './option
 import { correctedRules } from './presets.ts';
 import { shapeOf } from './shape-of.ts';
 import { refuse, validSettings, warnOnce } from './valid-shape.ts';
-import { plainCalls, stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
-
-/** Any function, async or not. One more parameter than it is called with gets a CallContext. */
-export type WorkFunction = (...args: never[]) => unknown;
-
-/** The function's parameters without a trailing CallContext. */
-export type ArgumentsOf<F extends WorkFunction> =
-  Parameters<F> extends [...infer Given, CallContext] ? Given : Parameters<F> extends infer All ? All : never;
+import { plainCalls, stackOver, type CallOptions, type Stack } from './work.ts';
+import type { AllArgumentsOf, ArgumentsOf, InnermostOf, MoreSignatures, WorkFunction } from './wrapper-types.ts';
 
 export interface Policy<F extends WorkFunction> {
+  (...args: AllArgumentsOf<F>): Promise<Awaited<ReturnType<F>>>;
   (...args: ArgumentsOf<F> extends unknown[] ? ArgumentsOf<F> : never): Promise<Awaited<ReturnType<F>>>;
   /** The same policy, with extra options for its calls. */
-  with(options: CallOptions): (...args: Parameters<Policy<F>>) => Promise<Awaited<ReturnType<F>>>;
+  with(options: CallOptions): {
+    (...args: AllArgumentsOf<F>): Promise<Awaited<ReturnType<F>>>;
+    (...args: Parameters<Policy<F>>): Promise<Awaited<ReturnType<F>>>;
+  };
   /** Listens to state changes of every policy in the stack. @returns a function that stops listening. */
   subscribe(listener: (change: StateChange) => void): () => void;
   /** The stack's current machines, for replaying its records. */
   actors(): Actors;
+  /** Exists only as a type, for the next wrapper. With `object`, it has no say in which policy can stand for another. */
+  readonly '~work'?: InnermostOf<F> | object;
 }
 
 /** Options for the whole stack. `meaningOf` applies only on the innermost policy. */
@@ -79,7 +79,7 @@ type Without<Input> = Partial<Omit<Input, 'name'>> & StackOptions;
 export function circuitBreaker<F extends WorkFunction>(
   work: F,
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
-): CircuitBreaker<F> {
+): MoreSignatures<F> & CircuitBreaker<F> {
   const rules = breakerRules(options);
   const { policy, stack, stacked } = addPolicy('circuitBreaker', work, options, (below) =>
     layers.breakerLayer(below, rules),
@@ -87,7 +87,7 @@ export function circuitBreaker<F extends WorkFunction>(
   const types = ['isolate', 'disable', 'observe', 'trip', 'reset'];
   const commands = Object.fromEntries(types.map((type) => [type, () => stack.host.command(stacked, { type })]));
   Object.defineProperty(policy, 'state', { get: () => stacked.free[0]!.state, enumerable: true });
-  return Object.assign(policy, commands) as unknown as CircuitBreaker<F>;
+  return Object.assign(policy, commands) as unknown as MoreSignatures<F> & CircuitBreaker<F>;
 }
 
 function breakerRules(options: BreakerCorrectedOptions & { rules?: BreakerRules } & StackOptions): BreakerRules {
@@ -105,7 +105,10 @@ function breakerRules(options: BreakerCorrectedOptions & { rules?: BreakerRules 
  * Retries after transient errors; by default three calls with full jitter. Set `whenUnsure` for work that must not be
  * done twice.
  */
-export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPolicy> & StackOptions = {}): Policy<F> {
+export function retry<F extends WorkFunction>(
+  work: F,
+  options: Partial<RetryPolicy> & StackOptions = {},
+): MoreSignatures<F> & Policy<F> {
   const neverWaits = Number({ ...options }.totalCalls) <= 1;
   const given = ownOptions('retry', options, neverWaits ? ['backoff'] : []);
   const whenUnsure = httpCalls.has(work) ? 'ifIdempotent' : 'always';
@@ -114,7 +117,10 @@ export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPol
 }
 
 /** Goes between a retry and the layers below, and limits retries to a share of the calls. */
-export function retryBudget<F extends WorkFunction>(work: F, options: Without<RetryBudgetInput> = {}): Policy<F> {
+export function retryBudget<F extends WorkFunction>(
+  work: F,
+  options: Without<RetryBudgetInput> = {},
+): MoreSignatures<F> & Policy<F> {
   const given = ownOptions('retryBudget', options);
   if (stackings.get(work)?.stacked?.layer.name === 'retry')
     warnOnce("retryBudget: it doesn't limit a retry inside it; write retry(retryBudget(work))");
@@ -125,13 +131,16 @@ export function retryBudget<F extends WorkFunction>(work: F, options: Without<Re
 export function bulkhead<F extends WorkFunction>(
   work: F,
   options: Without<BulkheadInput> & { maxConcurrent: number },
-): Policy<F> {
+): MoreSignatures<F> & Policy<F> {
   const given = ownOptions('bulkhead', options);
   return addPolicy('bulkhead', work, options, (below) => layers.bulkheadLayer(below, given)).policy;
 }
 
 /** Adapts the concurrency limit to what the service can handle. */
-export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
+export function adaptiveLimit<F extends WorkFunction>(
+  work: F,
+  options: Without<AdaptiveLimitInput> = {},
+): MoreSignatures<F> & Policy<F> {
   const given = ownOptions('adaptiveLimit', options);
   return addPolicy('adaptiveLimit', work, options, (below) => layers.adaptiveLimitLayer(below, given)).policy;
 }
@@ -140,7 +149,7 @@ export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<
 export function rateLimit<F extends WorkFunction>(
   work: F,
   options: Without<LimiterPolicyInput> & Pick<LimiterPolicyInput, 'quota'>,
-): Policy<F> {
+): MoreSignatures<F> & Policy<F> {
   const given = ownOptions('rateLimit', options);
   return addPolicy('rateLimit', work, options, (below) => layers.rateLimitLayer(below, given)).policy;
 }
@@ -149,7 +158,10 @@ export function rateLimit<F extends WorkFunction>(
  * Abandons a call that takes too long, and aborts its signal; 10 s in total by default. `connectTimeoutMs` is for a
  * function that reports `connected`, and `readTimeoutMs` for one that reports `progressed` (see CallContext).
  */
-export function timeout<F extends WorkFunction>(work: F, options: Without<CallTimeoutInput> = {}): Policy<F> {
+export function timeout<F extends WorkFunction>(
+  work: F,
+  options: Without<CallTimeoutInput> = {},
+): MoreSignatures<F> & Policy<F> {
   const given = ownOptions('timeout', options);
   return addPolicy('timeout', work, options, (below) => layers.timeoutLayer(below, given)).policy;
 }
@@ -158,7 +170,10 @@ export function timeout<F extends WorkFunction>(work: F, options: Without<CallTi
  * Sends a second call when the first is slow, and takes the first answer. Set `hedges` for work that must not be done
  * twice.
  */
-export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInput> = {}): Policy<F> {
+export function hedge<F extends WorkFunction>(
+  work: F,
+  options: Without<HedgeInput> = {},
+): MoreSignatures<F> & Policy<F> {
   const given = ownOptions('hedge', options);
   const hedges = httpCalls.has(work) ? 'idempotent' : 'everything';
   const usual = { totalCalls: 2, hedges, nonFatal: [...transientErrors, 'error'] } as const;
@@ -174,7 +189,7 @@ function addPolicy<F extends WorkFunction>(
   work: F,
   options: StackOptions,
   layerOver: (below: Layer) => Layer,
-): { policy: Policy<F>; stack: Stack; stacked: StackedPolicy } {
+): { policy: MoreSignatures<F> & Policy<F>; stack: Stack; stacked: StackedPolicy } {
   const isHttp = httpCalls.has(work);
   const { meaningOf: meaning = isHttp ? httpMeaningOf : meaningOf, onRecord } = options;
   const below = stackings.get(validFunction(work, 'the first argument of a wrapper'));
@@ -191,7 +206,8 @@ function addPolicy<F extends WorkFunction>(
     return (...args: unknown[]) => ask(stacked, args, callOptions);
   };
   const { subscribe, actors } = host.machines;
-  const policy = Object.assign(caller(), { with: caller, subscribe, actors }) as unknown as Policy<F>;
+  const policy = Object.assign(caller(), { with: caller, subscribe, actors }) as unknown as MoreSignatures<F> &
+    Policy<F>;
   stackings.set(policy, { stack, stacked });
   if (prepareHttp) httpCalls.set(policy, prepareHttp);
   return { policy, stack, stacked };

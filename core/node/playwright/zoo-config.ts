@@ -16,11 +16,13 @@ export interface ZooConfigOptions extends Pick<TestEnsembleOptions, 'check' | 's
 export interface ZooConfig {
   /** Starts the ensemble. List it before your app. */
   webServer: { command: string; url: string };
-  /** Spread it into the configuration's `use`. */
+  /** The configuration's `use`, or a part to spread into it. */
   use: {
     zooServer: string;
     zooOptions: TestEnsembleOptions;
     zooServiceOptions?: TestServiceOptions & { text: string };
+    /** Never set. TypeScript accepts this object as a `use` only if it shares a name with Playwright's own options. */
+    baseURL?: never;
   };
   /** The addresses to give to your app. */
   connectString: string;

@@ -15,9 +15,14 @@ declare namespace ZootropeDesign {
 
   interface Participant {
     /** The text of its current `status`. */
-    readonly status: string | undefined;
+    status: string | undefined;
     [field: string]: Value;
   }
+
+  /** A participant's own field or method called `status` replaces the usual one. */
+  type ParticipantWith<Members> = 'status' extends keyof Members
+    ? { status: Value; [field: string]: Value }
+    : Participant;
 
   /** A participant, or its name. */
   type Who = Participant | ZooKeeper | string;
@@ -26,10 +31,10 @@ declare namespace ZootropeDesign {
     /** The state that a crash erases. All other fields survive, as if on disk. */
     memory?: object;
     /** Runs when the participant is back from a crash. */
-    onRestart?(): void;
+    onRestart?(me: Participant): void;
   }
 
-  type Definition<Members, Self> = Members & SpecialMembers & ThisType<Members & Self & Participant>;
+  type Definition<Members, Self> = Members & SpecialMembers & ThisType<Members & Self & ParticipantWith<Members>>;
 
   /** As others see it. A result's type is looked up late, so that two methods can call each other. */
   type Remote<Members> = {
@@ -100,42 +105,68 @@ declare namespace ZootropeDesign {
     release(): Promise<void>;
   }
 
+  interface LockOptions {
+    /** An AbortSignal that ends the wait. */
+    signal?: Value;
+    /** For the znodes that it creates. */
+    acl?: readonly object[];
+  }
+
+  /** Text is stored as UTF-8, and a participant as its name. */
+  type Data = string | Participant | ArrayBufferView | ArrayBufferLike | null;
+
   interface CreateOptions {
     /** An ephemeral znode ends with its session, and a sequential one gets a number. */
-    mode?: 'persistent' | 'ephemeral' | 'persistentSequential' | 'ephemeralSequential';
+    mode?: 'persistent' | 'ephemeral' | 'persistentSequential' | 'ephemeralSequential' | 'container';
   }
 
   interface Stat {
     /** How often the data has changed. */
     version: number;
+    /** How often its children have changed. */
+    cversion: number;
+    /** How often its ACL has changed. */
+    aversion: number;
+    /** The transaction that created it. */
+    czxid: number;
+    /** The transaction that last changed its data. */
+    mzxid: number;
+    /** The transaction that last changed its children. */
+    pzxid: number;
+    ctimeMs: number;
+    mtimeMs: number;
+    /** The id of the session that owns an ephemeral znode, and `'0x0'` for any other. */
+    ephemeralOwner: string;
+    dataLength: number;
+    numChildren: number;
     [field: string]: Value;
   }
 
-  type Watcher = (event: { type: string; path: string }) => unknown;
+  type Watcher = (event: { type: string; path: string; state: 'connected' }) => unknown;
 
   interface ZooKeeper {
     /** What the client of whoever is running believes, such as `'connected'`. */
     readonly state: string;
     /** The id of that client's session. */
-    readonly sessionId: Value;
+    readonly sessionId: string;
     /** Ends the session, which deletes its ephemeral znodes. */
     close(): Promise<void>;
     /** Waits for the lock. */
-    lock(path: string, options?: object): Promise<Lock>;
+    lock(path: string, options?: LockOptions): Promise<Lock>;
     /** Creates a znode, and returns its path. Throws if it exists. */
-    create(path: string, data?: string | Participant, options?: CreateOptions): Promise<string>;
+    create(path: string, data?: Data, options?: CreateOptions): Promise<string>;
     /** Writes a znode. Throws if `version` is given and out of date. */
-    setData(path: string, data: string | Participant, version?: number): Promise<Stat>;
+    setData(path: string, data: Data, version?: number): Promise<Stat>;
     /** Deletes a znode. Throws if `version` is given and out of date. */
     delete(path: string, version?: number): Promise<void>;
-    /** The znode's stat, if it exists. `onChange` is called at most once. */
-    exists(path: string, onChange?: Watcher): Promise<Stat | undefined>;
-    /** Reads a znode. `onChange` is called at most once. */
+    /** The znode's stat, or null if it doesn't exist. `onChange` is called at most once. */
+    exists(path: string, onChange?: Watcher): Promise<Stat | null>;
+    /** Reads a znode. `data` is bytes, or null if null was written. `onChange` is called at most once. */
     getData(path: string, onChange?: Watcher): Promise<{ data: Value; stat: Stat }>;
     /** The names of a znode's children. `onChange` is called at most once. */
     getChildren(path: string, onChange?: Watcher): Promise<string[]>;
-    /** Listens to the session of whoever is running. */
-    on(event: 'connected' | 'suspended' | 'expired' | (string & {}), listener: () => unknown): void;
+    /** Listens to the session of whoever is running. Returns a function that stops listening. */
+    on(event: 'connected' | 'suspended' | 'expired' | (string & {}), listener: (event: Value) => unknown): () => void;
   }
 
   interface RetryOptions {
@@ -185,10 +216,10 @@ declare namespace ZootropeDesign {
   interface Faults {
     /** Crashes a participant, which ends its running code and erases its `memory`. */
     kill(who: Who, options?: KillOptions): Promise<void>;
-    /** Freezes a participant. The time can be `Infinity`. */
-    pause(who: Who, time: Time, label?: string): Promise<void>;
-    /** Holds back the messages between two participants. The time can be `Infinity`. */
-    partition(who: Who, other: Who, time: Time, label?: string): Promise<void>;
+    /** Freezes a participant. Without a time, or with `Infinity`, it never wakes. */
+    pause(who: Who, time?: Time, label?: string): Promise<void>;
+    /** Holds back the messages between two participants. Without a time, or with `Infinity`, it never heals. */
+    partition(who: Who, other: Who, time?: Time, label?: string): Promise<void>;
     /** Loses the next message, or the `nth`. Every call has a reply, even if none is drawn. */
     drop(from: Who, to: Who, options?: NthOptions): Promise<void>;
     /** Delays the next message, or the `nth`. */
@@ -251,13 +282,15 @@ declare namespace ZootropeDesign {
 declare function participant<Members = object>(
   name: string,
   members?: ZootropeDesign.Definition<Members, unknown>,
-): ZootropeDesign.Remote<Members> & ZootropeDesign.Participant;
+): ZootropeDesign.Remote<Members> & ZootropeDesign.ParticipantWith<Members>;
 
 /** A participant like Redis. Its fields are its first keys, and a method without `await` is an atomic script. */
 declare function store<Members = object>(
   name: string,
   members?: ZootropeDesign.Definition<Members, ZootropeDesign.StoreReads & ZootropeDesign.StoreWrites>,
-): ZootropeDesign.Remote<Members & ZootropeDesign.StoreWrites> & ZootropeDesign.StoreReads & ZootropeDesign.Participant;
+): ZootropeDesign.Remote<Members & ZootropeDesign.StoreWrites> &
+  ZootropeDesign.StoreReads &
+  ZootropeDesign.ParticipantWith<Members>;
 
 /** ZooKeeper, with a session for each participant that uses it. */
 declare function zookeeper(name?: string, options?: ZootropeDesign.ZooKeeperOptions): ZootropeDesign.ZooKeeper;
@@ -271,11 +304,31 @@ declare function at<Who extends ZootropeDesign.Participant>(
   who: Who | readonly Who[],
   code: (me: ZootropeDesign.Local<Who>) => unknown,
 ): void;
+/** Starts participants by their names. */
+declare function at(
+  time: ZootropeDesign.Time,
+  who: string | readonly (string | ZootropeDesign.Participant)[],
+  code: (me: ZootropeDesign.Participant) => unknown,
+): void;
 /** Schedules faults, phases and wide notes. */
 declare function at(time: ZootropeDesign.Time, code: () => unknown): void;
 
 /** Waits. With a label, it is drawn. `sleep(Infinity)` never returns. */
 declare function sleep(time: ZootropeDesign.Time, label?: string): Promise<void>;
+
+/** In a design, the time can be text, such as `'2s'`. */
+declare function setTimeout<Values extends unknown[]>(
+  callback: (...values: Values) => unknown,
+  time: string,
+  ...values: Values
+): number;
+
+/** In a design, the time can be text, such as `'2s'`. */
+declare function setInterval<Values extends unknown[]>(
+  callback: (...values: Values) => unknown,
+  time: string,
+  ...values: Values
+): number;
 
 /** Sets the run's length, to end an endless loop or to wait for an expiry. */
 declare function runUntil(time: ZootropeDesign.Time): void;
@@ -284,7 +337,10 @@ declare function runUntil(time: ZootropeDesign.Time): void;
 declare function cases<Values extends object>(values: Values): Values[keyof Values];
 
 /** Throws when the time is up. The other side carries on. */
-declare function timeout<Result>(time: ZootropeDesign.Time, work: () => Result): Promise<Awaited<Result>>;
+declare function timeout<Result>(
+  time: ZootropeDesign.Time,
+  work: (() => Result) | Promise<Result>,
+): Promise<Awaited<Result>>;
 
 /** Repeats whatever throws. `n` counts the tries from 1. */
 declare function retry<Result>(
@@ -326,12 +382,12 @@ declare function phase(text: string): void;
 declare function caption(text: string): void;
 
 /** Tints the rows that matter. */
-declare const highlight: ZootropeDesign.WithTones<<Result>(work: () => Result) => Promise<Awaited<Result>>>;
+declare const highlight: ZootropeDesign.WithTones<<Result>(work: () => Result) => Result>;
 
 /** Runs, but isn't drawn: setup, polls, heartbeats. */
-declare function quiet<Result>(work: () => Result): Promise<Awaited<Result>>;
+declare function quiet<Result>(work: () => Result): Result;
 /** Runs, but only the summary is drawn. */
-declare function quiet<Result>(summary: string, work: () => Result): Promise<Awaited<Result>>;
+declare function quiet<Result>(summary: string, work: () => Result): Result;
 
 /** Ends the picture at a time, or hides its times. It never changes a verdict. */
 declare function show(

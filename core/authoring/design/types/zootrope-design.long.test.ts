@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { designNames } from '../../../machines/program/design-protocol.ts';
+import { callZootrope } from '../../../node/fixtures/call-zootrope.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const types = 'core/authoring/design/types/zootrope-design.d.ts';
@@ -68,9 +69,15 @@ test('the gallery’s designs, and one with every name, check side by side', () 
   for (const file of config.fileNames) expect.soft(errorsIn(editor, file), file).toEqual([]);
 });
 
-test('a design in TypeScript checks with strict', () => {
-  const file = join(project, 'strict.ts');
+test.each(['strict.ts', 'results.ts'])('the design %s checks with strict', (name) => {
+  const file = join(project, name);
   expect(errorsIn(editorOf([file], { ...config.options, strict: true }), file)).toEqual([]);
+});
+
+test('each call returns what its type says', async () => {
+  const { exit, stdout } = await callZootrope('run', join(project, 'results.ts'), '--json');
+  expect(JSON.parse(stdout)).toEqual({ expect: [true, true], mistakes: [], untested: [], findings: [] });
+  expect(exit).toBe(0);
 });
 
 test.each([
@@ -79,6 +86,9 @@ test.each([
   [`fault.kill(db, { restart: '1s' })`, 'restart'],
   [`claim.never('No', () => true)`, 'never'],
   [`db.read() + 1`, 'Call<number>'],
+  [`zookeeper().lock('/a', { timeout: 5 })`, 'timeout'],
+  [`zookeeper().sessionId === 0`, 'no overlap'],
+  [`quiet(() => 1).then(() => {})`, 'then'],
   [`participant('A', { n: 0, go() { this.n.push(1); } })`, 'push'],
 ])('%s is an error', (code, culprit) => {
   const file = draftOf(code);
@@ -110,7 +120,7 @@ test('the globals are the engine’s, each is explained, and none clashes with t
   const globals = checker
     .getSymbolsInScope(source, ts.SymbolFlags.Value)
     .filter((symbol) => symbol.declarations?.some((node) => node.getSourceFile() === source));
-  expect(globals.map(({ name }) => name).sort()).toEqual([...designNames].sort());
+  expect(globals.map(({ name }) => name).sort()).toEqual([...designNames, 'setTimeout', 'setInterval'].sort());
   for (const symbol of globals) expect(symbol.getDocumentationComment(checker), symbol.name).not.toEqual([]);
   expect(errorsIn(editor, installed)).toEqual([]);
 });
