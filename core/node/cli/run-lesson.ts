@@ -11,11 +11,13 @@ import { endMsOf } from '../../analysis/facts/steps.ts';
 import { formatCount } from '../../text/count.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { UsageError } from '../../text/usage-error.ts';
+import { parseDecision } from '../../simulator/scenario/decision.ts';
 import { serverNames } from '../../simulator/scenario/faults.ts';
 import { refuseUnsupported } from '../live/faults.ts';
 import { runLive } from '../live/run-live.ts';
 import { readDecisions } from '../views/decisions.ts';
 import { readOnOption } from '../wire/servers.ts';
+import { idleFaults } from './idle-faults.ts';
 import { onEnsemble } from './on-ensemble.ts';
 import { type Options, readSetting } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
@@ -32,13 +34,19 @@ export async function runLesson(what: string, options: Options): Promise<number>
   const lesson = editionOf(current, variant, [...new Map(knobs).keys()]);
   const { on = 'sim', out, json, decide = [] } = options;
   const servers = on === 'sim' ? undefined : readOnOption(on).servers.length;
-  const decisions = readDecisions(lesson, { variant, knobs }, decide, servers);
+  const linksOf = (texts: string[]) => readDecisions(lesson, { variant, knobs }, texts, servers);
+  const decisions = linksOf(decide);
   const choices = choose(lesson, { variant, seed: options.seed, knobs, decisions });
   const real = on === 'sim' ? undefined : await live(lesson, choices, on, options);
   const trace = real?.trace ?? simulated(lesson, choices, out);
   const output = out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout';
   const stage = options.steps ? (await import('../../../lessons/kit/stage.ts')).stageFor(lesson, trace) : undefined;
-  return report(lesson, choices.variant, trace, json, output, stage?.steps, real && { ...real, out });
+  const given = decide.map((text) => ({ text, decisions: linksOf([text]).map(parseDecision) }));
+  // No two real runs are the same, so their simulations are compared.
+  const untested = idleFaults(given, real?.simulation ?? trace, (decisions) =>
+    simulationOf(lesson, { ...choices, decisions }, servers),
+  );
+  return report(lesson, choices.variant, trace, json, output, stage?.steps, real && { ...real, out }, untested);
 }
 
 /** `--set` can't change the knobs that the full size fixes. */
@@ -85,19 +93,25 @@ function simulated(lesson: Model, choices: Choices, out: string | undefined): Tr
   }
 }
 
+/** @param servers the size of the real ensemble that it stands for, if any. */
+function simulationOf(lesson: Model, choices: Choices, servers: number | undefined): Trace {
+  if (servers === undefined) return simulated(lesson, choices, undefined);
+  return withProgress((bar) => simulateShowing(bar)(simulationFor({ servers }, lesson, choices)));
+}
+
 async function live(
   lesson: Model,
   choices: Choices,
   on: string,
   options: Options,
-): Promise<{ trace: Trace; comparison: Comparison }> {
+): Promise<{ trace: Trace; simulation: Trace; comparison: Comparison }> {
   if (choices.decisions.some(({ type }) => type === 'drop' || type === 'delay' || type === 'twice'))
     throw new UsageError('drop, delay and twice work only in simulation: leave out --on or --decide');
   const target = readOnOption(on);
   const servers = target.servers.length;
   const scenario = scenarioOf(lesson, choices, { servers });
   for (const fault of scenario.faults) refuseUnsupported(fault, serverNames(servers));
-  const simulation = withProgress((bar) => simulateShowing(bar)(simulationFor({ servers }, lesson, choices)));
+  const simulation = simulationOf(lesson, choices, servers);
   const trace = await onEnsemble(target, options, {
     expectedMs: endMsOf(simulation),
     sessionTimeoutMs: choices.knobs['sessionTimeoutMs'] ?? 10_000,
@@ -105,5 +119,5 @@ async function live(
     headerIn: (environment) => headerOf(lesson, choices, environment),
     play: (run) => runLive({ ...run, scenario }),
   });
-  return { trace, comparison: compareLessonRuns(lesson, choices.variant, simulation, trace) };
+  return { trace, simulation, comparison: compareLessonRuns(lesson, choices.variant, simulation, trace) };
 }

@@ -17,6 +17,7 @@ import {
   allFaultKinds,
   canInject,
   classifyTarget,
+  describeRefusal,
   expandFault,
   faultKinds,
   serverNames,
@@ -121,4 +122,10 @@ test.each([
   ['2 s: lose a reply to ana', 3, "doesn't work in a run with 3 ZooKeeper servers"],
 ])('--decide "%s" with %d servers is refused', (text, servers, message) => {
   expect(() => decisionsInSentence(text, serverNames(servers))).toThrow(message);
+});
+
+test('a refusal offers work that hangs only where it can be injected', () => {
+  expect(describeRefusal('live', 'restart')).toMatch(/; in a text: ana's work hangs$/);
+  for (const driver of ['simulator', 'serve'] as const)
+    expect(describeRefusal(driver, 'restart')).not.toContain('hang');
 });

@@ -610,6 +610,9 @@ export function describeRefusal(driver: FaultDriver, fault: string): string {
     const names = injectableKinds(driver, target).map((kind) => faultKinds[kind].name);
     return names.length > 0 ? [`for ${label}: ${names.join(', ')}`] : [];
   });
+  // Only a text has work that can hang.
+  const ofWork = driver === 'simulator' ? [] : injectableKinds(driver, 'work');
+  supported.push(...ofWork.map((kind) => `in a text: ${faultKinds[kind].sentences![0]!.example}`));
   return `${driverNames[driver]} can't inject "${fault}". It supports, ${supported.join('; ')}`;
 }
 
