@@ -1,15 +1,15 @@
-import { createHighlighterCoreSync, type HighlighterCore, type ThemeRegistration } from 'shiki/core';
-import { createJavaScriptRegexEngine } from 'shiki/engine/javascript';
-import css from 'shiki/langs/css.mjs';
-import html from 'shiki/langs/html.mjs';
-import java from 'shiki/langs/java.mjs';
-import json from 'shiki/langs/json.mjs';
-import markdown from 'shiki/langs/markdown.mjs';
-import powershell from 'shiki/langs/powershell.mjs';
-import python from 'shiki/langs/python.mjs';
-import shell from 'shiki/langs/shellscript.mjs';
-import typescript from 'shiki/langs/typescript.mjs';
-import yaml from 'shiki/langs/yaml.mjs';
+import { createHighlighterCoreSync, type HighlighterCore, type ThemeRegistration } from '@shikijs/core';
+import { createJavaScriptRegexEngine } from '@shikijs/engine-javascript';
+import css from '@shikijs/langs/css';
+import html from '@shikijs/langs/html';
+import java from '@shikijs/langs/java';
+import json from '@shikijs/langs/json';
+import markdown from '@shikijs/langs/markdown';
+import powershell from '@shikijs/langs/powershell';
+import python from '@shikijs/langs/python';
+import shell from '@shikijs/langs/shellscript';
+import typescript from '@shikijs/langs/typescript';
+import yaml from '@shikijs/langs/yaml';
 import { escaped } from '../../../core/text/escaped.ts';
 import { cached } from '../generator/cache.ts';
 
