@@ -70,7 +70,7 @@ test('a link to a run from before runs had a page of their own still opens it', 
   await expect(caption(page)).not.toBeEmpty();
 });
 
-test('every page has a title, a description, and a picture of 1200 by 630 for those who are sent its link', async ({
+test('every page has a title, a description, and a picture of the size that it states, for those who are sent its link', async ({
   page,
   request,
 }) => {
@@ -81,7 +81,9 @@ test('every page has a title, a description, and a picture of 1200 by 630 for th
     expect((await said('description'))?.length).toBeGreaterThan(40);
     const picture = await request.get(new URL((await said('image')) ?? '', page.url()).href);
     const png = await picture.body();
-    expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630]);
+    const size = [png.readUInt32BE(16), png.readUInt32BE(20)];
+    expect(size).toEqual([Number(await said('image:width')), Number(await said('image:height'))]);
+    expect(size).toEqual(process.env['SITE_URL'] ? [1200, 630] : [600, 315]);
   }
 });
 

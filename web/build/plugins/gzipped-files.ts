@@ -1,20 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
+import { toColumns } from '../../number-columns.ts';
 
-/** Puts the recordings and QuickJS into the built site gzipped. `gunzip` unpacks them. */
+/** Puts the recordings and QuickJS into the built site gzipped. `gunzip` unpacks them, and `fetchRecording` restores a recording's text. */
 export function gzippedFiles(): Plugin {
   return {
     name: 'zootrope:gzipped-files',
     apply: 'build',
     enforce: 'pre',
     load: {
-      filter: { id: /\.(ndjson|wasm)\?url$/ },
+      filter: { id: /\.(ndjson|json\.gz|wasm)\?url\b/ },
       handler(id) {
-        const file = id.replace(/\?url$/, '');
-        const source = gzipSync(readFileSync(file), { level: 9 });
-        const reference = this.emitFile({ type: 'asset', name: `${basename(file, '.ndjson')}.gz`, source });
+        const file = id.replace(/\?url.*$/, '');
+        const source = gzipSync(contentOf(file), { level: 9 });
+        const name = `${basename(file).replace(/\.(ndjson|gz)$/, '')}.gz`;
+        const reference = this.emitFile({ type: 'asset', name, source });
         const url = `import.meta.ROLLUP_FILE_URL_${reference}`;
         if (this.environment.name === 'client') return `export default ${url};`;
         // Workers are bundled like server code, for which Vite gives a path from the site's root.
@@ -22,4 +24,10 @@ export function gzippedFiles(): Plugin {
       },
     },
   };
+}
+
+function contentOf(file: string): Uint8Array | string {
+  const bytes = readFileSync(file);
+  if (file.endsWith('.wasm')) return bytes;
+  return toColumns(String(file.endsWith('.gz') ? gunzipSync(bytes) : bytes));
 }

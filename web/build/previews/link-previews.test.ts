@@ -33,6 +33,7 @@ test('URLs in the head are absolute only when the site’s URL is known', () => 
   expect(full).toContain('property="og:image" content="https://example.org/zootrope/two-holders.png"');
   expect(full).toContain('<link rel="canonical" href="https://example.org/zootrope/two-holders.html">');
   expect(full).toContain('content="Who &quot;writes&quot;?"');
+  expect(full).toContain('property="og:image:width" content="1200"');
   const bare = headTags(page, undefined).html;
   expect(bare).toContain('property="og:image" content="./two-holders.png"');
   expect(bare).not.toMatch(/og:url|canonical|undefined/);

@@ -32,8 +32,8 @@ export function headTags(page: Head, site = process.env['SITE_URL']): Markup {
     'og:description': description,
     ...(site && { 'og:url': own }),
     'og:image': address(`${picture}.png`),
-    'og:image:width': String(previewSize.width),
-    'og:image:height': String(previewSize.height),
+    'og:image:width': String(previewSize.width * previewScale(site)),
+    'og:image:height': String(previewSize.height * previewScale(site)),
     'og:image:alt': heading,
   };
   // Twitter reads everything but its card from the Open Graph tags.
@@ -42,6 +42,11 @@ export function headTags(page: Head, site = process.env['SITE_URL']): Markup {
     ${Object.entries(tags).map(([key, text]) => markup`<meta property="${key}" content="${text}">`)}
     <meta name="twitter:card" content="summary_large_image">
     ${site && markup`<link rel="canonical" href="${own}">`}`;
+}
+
+/** Few crawlers fetch a picture by a relative URL, so a build without the site's URL, such as the package's, has small ones. */
+export function previewScale(site = process.env['SITE_URL']): number {
+  return site ? 1 : 0.5;
 }
 
 const previewSize = { width: 1200, height: 630 };

@@ -4,14 +4,16 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { crc32, deflateSync } from 'node:zlib';
 import { cached, hashOf } from '../generator/cache.ts';
+import { previewScale } from './link-previews.ts';
 
 let started: Promise<Uint8Array[]> | undefined;
 
-/** @returns an SVG as PNG, in the site's own fonts. @param root the repository. */
+/** @returns the SVG of a link preview as PNG, in the site's own fonts. @param root the repository. */
 export async function rasterize(root: string, svg: string): Promise<Uint8Array> {
   const fontBuffers = await (started ??= start(root));
-  return cached(['picture', svg, ...fontBuffers.map(hashOf)], undefined, () =>
-    indexedPng(new Resvg(svg, { font: { fontBuffers } }).render()),
+  const scale = previewScale();
+  return cached(['picture', svg, scale, ...fontBuffers.map(hashOf)], undefined, () =>
+    indexedPng(new Resvg(svg, { font: { fontBuffers }, fitTo: { mode: 'zoom', value: scale } }).render()),
   );
 }
 

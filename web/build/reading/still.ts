@@ -16,6 +16,7 @@ import { simulatorFor } from '../runs.ts';
 import { shapesSvg } from '../../stage/shapes-svg.ts';
 import { posterSizes } from '../stage-poster.ts';
 import type { StillBlock, StillRun } from './blocks.ts';
+import { withRelativeMoves } from './relative-moves.ts';
 
 const timelineSizes = { wide: { width: 720, height: 150 }, small: { width: 336, height: 115 } };
 
@@ -35,7 +36,9 @@ export function stillHtml(lesson: Lesson, block: StillBlock): Markup {
     small: fitStage(stage, posterSizes.small, { painter }).plan,
   };
   const description = describeStage(stage, momentOf(stage, position).now, painter).join(' ');
-  const drawings = responsiveSvg(plans, description, (plan) => shapesSvg(pictureOf(stage, plan, position).shapes));
+  const drawings = responsiveSvg(plans, description, (plan) =>
+    withRelativeMoves(shapesSvg(pictureOf(stage, plan, position).shapes)),
+  );
   const leftOf = (box: string): number => plans.wide.frames.get(box)?.x ?? 0;
   const captions = latest
     .sort((a, b) => leftOf(a.box) - leftOf(b.box))
@@ -49,7 +52,7 @@ function timelineHtml({ figure, until }: Take): Markup[] {
   return responsiveSvg(timelineSizes, 'The run’s timeline', (size) => {
     const plan = planStrip({ ...strip, seenMs: strip.period.toMs, restMs: until.atMs }, size);
     const rows = stripShapes(plan);
-    return shapesSvg([...rows, ...cursorShapes(plan, until.atMs, rows)]);
+    return withRelativeMoves(shapesSvg([...rows, ...cursorShapes(plan, until.atMs, rows)]));
   });
 }
 
