@@ -90,6 +90,14 @@ test.each<[string, Arrangement, string]>([
     "its rules don't count cancelled calls",
   ],
   [
+    'a limit whose signal is passed on',
+    () => {
+      const breaker = z.circuitBreaker(hang);
+      return [z.timeout(({ signal }: z.CallContext) => breaker.with({ signal })(), { totalMs: 49 }), breaker];
+    },
+    "timeout's totalMs (49)",
+  ],
+  [
     'the tryTimeoutMs of an actor',
     () => {
       const guarded = z.withBreaker(hang);

@@ -83,6 +83,9 @@ export interface Stack {
   ask(policy: StackedPolicy, args: unknown[], options?: CallOptions): Promise<unknown>;
 }
 
+/** The limit behind the reason of an aborted signal, which the function may have passed on to another stack. */
+const expiredLimits = new WeakMap<Error, TimeLimit>();
+
 /** Connects a function to a stack of policies. Its results stay here; only their names pass through the machines. */
 export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => ErrorMeaning): Stack {
   const pending = new Map<string, PendingCall>();
@@ -129,10 +132,13 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     }
   }
 
-  function stopWork(call: string): void {
+  function stopWork(call: string, limit?: TimeLimit): void {
     const { controller } = busy.get(call) ?? {};
     busy.delete(call);
-    controller?.abort(cancelled());
+    if (!controller) return;
+    const reason = cancelled();
+    if (limit) expiredLimits.set(reason, limit);
+    controller.abort(reason);
   }
 
   /** A cancelled attempt says nothing about the service, but one that outlasts its caller's timeout has failed. */
@@ -162,7 +168,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
           cancel = () => {
             if (pending.delete(call)) discardAnswers(caller, () => true);
             if ((signal!.reason as Error | undefined)?.name === 'TimeoutError') timeOut(call);
-            host.cancel(policy, call);
+            host.cancel(policy, call, expiredLimits.get(signal!.reason as Error));
             reject(signal!.reason as Error);
           };
           signal?.addEventListener('abort', cancel);

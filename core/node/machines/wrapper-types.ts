@@ -45,6 +45,7 @@ export type AllArgumentsOf<F extends WorkFunction> = WithOptionalContext<Paramet
 
 /** A last parameter that can be `void` may be left out. */
 type WithOptionalContext<Args extends unknown[]> = {
+  // oxlint-disable-next-line typescript/no-invalid-void-type -- unlike `?`, it can apply to one parameter of a mapped list
   [At in keyof Args]: Args[At] | (Args[At] extends CallContext ? (CallContext extends Args[At] ? void : never) : never);
 };
 
