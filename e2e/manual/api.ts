@@ -38,7 +38,9 @@ function symbolsOf(source: ts.SourceFile): ts.Symbol[] {
   if (module) return checker.getExportsOfModule(module);
   return checker
     .getSymbolsInScope(source, ts.SymbolFlags.Value)
-    .filter(({ declarations }) => declarations?.every((node) => node.getSourceFile() === source));
+    .filter(
+      ({ declarations }) => declarations?.length && declarations.every((node) => node.getSourceFile() === source),
+    );
 }
 
 function resolved(symbol: ts.Symbol): ts.Symbol {

@@ -381,7 +381,7 @@ declare function phase(text: string): void;
 /** A remark that is no event, and has no time. */
 declare function caption(text: string): void;
 
-/** Tints the rows that matter. */
+/** Tints the rows that matter. It returns what the work returns. */
 declare const highlight: ZootropeDesign.WithTones<<Result>(work: () => Result) => Result>;
 
 /** Runs, but isn't drawn: setup, polls, heartbeats. */
