@@ -16,7 +16,7 @@ const installed = join(import.meta.dirname, 'node_modules/installed-lock.json');
 export default function install() {
   const wanted = readFileSync(lockFile, 'utf8');
   if (existsSync(installed) && readFileSync(installed, 'utf8') === wanted) return;
-  process.stderr.write('installing the tools of e2e/package.json (about 300 MB, once)\n');
+  process.stderr.write('installing the tools of e2e/package.json (about 500 MB, once)\n');
   // No package here needs its install script, and the engines two of them ask for are newer than the oldest Node we support.
   const { status } = spawnSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], {
     cwd: import.meta.dirname,

@@ -5,6 +5,7 @@ import { type StateMark, wordsFor } from '../../core/pictures/frame/reading/word
 import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
 import { type Decision, formatDecision } from '../../core/simulator/scenario/decision.ts';
 import { type Fault, isServer, partiesOf } from '../../core/simulator/scenario/faults.ts';
+import { UnsentMessage } from '../../core/simulator/sim/message-faults.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
@@ -13,18 +14,48 @@ import { actorsIn, type Choices, play } from './run.ts';
 
 const restingMarks: readonly StateMark[] = ['idle', 'done', 'lost'];
 
-/** @returns a sentence for each. */
-export function missedDecisions(model: Model, choices: Choices, trace: Trace): string[] {
-  const changesNothing = (decision: Decision): boolean => {
-    const without = play(model, { ...choices, decisions: choices.decisions.filter((other) => other !== decision) });
-    return shapeOf(without.records) === shapeOf(trace.records);
-  };
+/**
+ * @param simulate makes `trace` of the choices' own decisions.
+ * @returns a sentence for each.
+ */
+export function missedDecisions(
+  model: Model,
+  choices: Choices,
+  trace: Trace,
+  simulate: (choices: Choices) => Trace = (others) => play(model, others),
+): string[] {
+  function changesNothing(decision: Decision): boolean {
+    try {
+      const without = simulate({ ...choices, decisions: choices.decisions.filter((other) => other !== decision) });
+      return shapeOf(without.records) === shapeOf(trace.records);
+    } catch (error) {
+      // Another decision names a message that only this fault causes.
+      if (error instanceof UnsentMessage) return false;
+      throw error;
+    }
+  }
   return choices.decisions.flatMap((decision) => {
-    const why = decision.type === 'fault' ? whyIdle(decision.fault, actorsIn(model, trace), trace) : undefined;
+    if (decision.type !== 'fault') return [];
+    const why = whyUnconnected(decision.fault, trace) ?? whyIdle(decision.fault, actorsIn(model, trace), trace);
     // A client with nothing to do may still own a znode that others wait for.
     if (why === undefined || !changesNothing(decision)) return [];
     return `The fault ${formatDecision(decision)} hits nothing: ${why}.`;
   });
+}
+
+/** A sentence cuts its target off from ZooKeeper, which a service may not use at all. */
+function whyUnconnected(fault: Fault, trace: Trace): string | undefined {
+  if (fault.type !== 'partition' && fault.type !== 'cut') return undefined;
+  const [who = '', other] = partiesOf(fault);
+  const links = recordsOfKind(trace, 'send').map(({ actor, to }) => [participantOf(actor), participantOf(to)]);
+  const peers = links.flatMap((ends) => (ends.includes(who) ? ends.filter((end) => end !== who) : []));
+  if (isServer(who) || peers.length === 0) return undefined;
+  if (other !== undefined && !isServer(other))
+    return peers.includes(other) ? undefined : `${who} and ${other} exchange no messages`;
+  if (peers.some(isServer)) return undefined;
+  if (fault.type === 'cut') return `${who} doesn’t use ZooKeeper`;
+  const instead = formatDecision({ type: 'fault', fault: { ...fault, between: [who, peers[0]!] } });
+  return `${who} doesn’t use ZooKeeper. To cut it off from ${peers[0]}, write ${instead}`;
 }
 
 function whyIdle(fault: Fault, actors: Actors, trace: Trace): string | undefined {

@@ -1,6 +1,5 @@
 import type { DesignDiagnostic } from '../../authoring/design/design.ts';
 import type { DesignSearchOptions } from '../../authoring/design/search/search-design.ts';
-import { isGap } from '../../authoring/design/search/summary-paragraph.ts';
 import type { SearchSlice } from '../design/design-report.ts';
 import { searchInThread } from '../design/run-in-thread.ts';
 import { checkDesign } from '../docs/check-design.ts';
@@ -84,7 +83,7 @@ function searchAsJson(search: SearchSlice) {
     isDone: hasEnded && !isCutShort,
     line: found?.line,
     unjudged,
-    untested: summary.filter(isGap).map(({ text }) => text),
+    untested: summary.filter(({ isGap }) => isGap).map(({ text }) => text),
     notes: found?.notes,
     says: found?.heading ?? summaryLines(search).join('\n'),
   };

@@ -1,4 +1,5 @@
 import { type RunRequest, choose, editionOf, findLesson } from '../../../lessons/kit/choose.ts';
+import { missedDecisions } from '../../../lessons/kit/missed-decisions.ts';
 import { compareLessonRuns, simulationFor } from '../../../lessons/kit/compare-runs.ts';
 import { withFullSize, type FullSize, type Model } from '../../../lessons/kit/model.ts';
 import { headerOf, playKeeping, scenarioOf, type Choices } from '../../../lessons/kit/run.ts';
@@ -11,13 +12,11 @@ import { endMsOf } from '../../analysis/facts/steps.ts';
 import { formatCount } from '../../text/count.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { UsageError } from '../../text/usage-error.ts';
-import { parseDecision } from '../../simulator/scenario/decision.ts';
 import { serverNames } from '../../simulator/scenario/faults.ts';
 import { refuseUnsupported } from '../live/faults.ts';
 import { runLive } from '../live/run-live.ts';
 import { readDecisions } from '../views/decisions.ts';
 import { readOnOption } from '../wire/servers.ts';
-import { idleFaults } from './idle-faults.ts';
 import { onEnsemble } from './on-ensemble.ts';
 import { type Options, readSetting } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
@@ -34,18 +33,15 @@ export async function runLesson(what: string, options: Options): Promise<number>
   const lesson = editionOf(current, variant, [...new Map(knobs).keys()]);
   const { on = 'sim', out, json, decide = [] } = options;
   const servers = on === 'sim' ? undefined : readOnOption(on).servers.length;
-  const linksOf = (texts: string[]) => readDecisions(lesson, { variant, knobs }, texts, servers);
-  const decisions = linksOf(decide);
+  const decisions = readDecisions(lesson, { variant, knobs }, decide, servers);
   const choices = choose(lesson, { variant, seed: options.seed, knobs, decisions });
   const real = on === 'sim' ? undefined : await live(lesson, choices, on, options);
   const trace = real?.trace ?? simulated(lesson, choices, out);
   const output = out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout';
   const stage = options.steps ? (await import('../../../lessons/kit/stage.ts')).stageFor(lesson, trace) : undefined;
-  const given = decide.map((text) => ({ text, decisions: linksOf([text]).map(parseDecision) }));
   // No two real runs are the same, so their simulations are compared.
-  const untested = idleFaults(given, real?.simulation ?? trace, (decisions) =>
-    simulationOf(lesson, { ...choices, decisions }, servers),
-  );
+  const simulate = (others: Choices): Trace => simulationOf(lesson, others, servers);
+  const untested = missedDecisions(lesson, choices, real?.simulation ?? trace, simulate);
   return report(lesson, choices.variant, trace, json, output, stage?.steps, real && { ...real, out }, untested);
 }
 

@@ -1,6 +1,6 @@
 <!-- What the run or the search found, and the button that starts and stops the search. -->
 <script lang="ts">
-  import type { SummaryParagraph } from '../../../core/authoring/design/search/summary-paragraph.ts';
+  import type { SummaryParagraph } from '../../../core/authoring/design/search/summary.ts';
   import { counted } from '../../../core/text/count.ts';
   import type { DesignRunner } from './design-runner.svelte.ts';
   import Notes from './Notes.svelte';

@@ -1,4 +1,3 @@
-import { isGap } from '../../../core/authoring/design/search/summary-paragraph.ts';
 import { counted } from '../../../core/text/count.ts';
 import type { DesignRunner } from './design-runner.svelte.ts';
 import type { ReplayReply, WrittenReply } from './replies.ts';
@@ -62,7 +61,7 @@ function brokenHeading({ replay, search }: RunnerState): string {
 /** A search that finds nothing is good news only if it could judge every run, tried its faults, and had something to break. */
 function quietVerdict({ replay, search }: RunnerState, asWritten: PageVerdict): Pick<PageVerdict, 'mark' | 'heading'> {
   const heading = 'No counterexample found.';
-  if (search!.report!.summary.some(isGap)) return { mark: 'waits', heading };
+  if (search!.report!.summary.some(({ isGap }) => isGap)) return { mark: 'waits', heading };
   // A design whose bug was a deadlock needs no claim.
   if (replay?.outcome === 'survives' && asWritten.mark !== 'waits')
     return { mark: 'holds', heading: 'Your fix holds.' };

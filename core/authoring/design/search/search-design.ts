@@ -12,8 +12,7 @@ import { headingOf } from './heading.ts';
 import { brokenAsWritten, linesFor, type BrokenRun } from './judge-run.ts';
 import { KnownHarms } from './known-harms.ts';
 import { assumedScope, forEachScope, outsideScope, type SearchScope } from './scope.ts';
-import { countUnjudged, summaryOf, type QuietSearch } from './summary.ts';
-import type { SummaryParagraph } from './summary-paragraph.ts';
+import { countUnjudged, summaryOf, type QuietSearch, type SummaryParagraph } from './summary.ts';
 
 export interface DesignSearchOptions {
   /** How many counterexamples to find and set aside first. */

@@ -5,12 +5,11 @@ import { expect, test } from 'vitest';
 import { sampled } from '../../../../e2e/suite/sampled.ts';
 import { knownDesigns } from '../fixtures/known-designs.ts';
 import { searchOf } from '../fixtures/search-of.ts';
-import { isGap } from './summary-paragraph.ts';
 
 async function verdictOf(source) {
   const { counterexample, summary } = await searchOf(source);
   if (counterexample) return 'breaks';
-  return summary.some(isGap) ? 'untested' : 'holds';
+  return summary.some(({ isGap }) => isGap) ? 'untested' : 'holds';
 }
 
 test('no verdict is false, and whole evidence gets one', { timeout: 1_800_000 }, async ({ annotate }) => {

@@ -11,8 +11,16 @@ import type { CaseSubject } from './case-subject.ts';
 import { describeDisturbances } from './heading.ts';
 import { linesFor, type UnjudgedReason } from './judge-run.ts';
 import { describeReach } from './reach.ts';
-import type { SummaryParagraph } from './summary-paragraph.ts';
 import { changeWords, describeUntried } from './untried.ts';
+
+export interface SummaryParagraph {
+  topic: 'result' | 'unjudged' | 'idleClaim' | 'untried' | 'reached' | 'standIn' | 'assumed' | 'outside' | 'tried';
+  text: string;
+  /** Code to show after the text. */
+  lines?: string[];
+  /** It says that something wasn't tested. A search with such a paragraph is neither a pass nor a failure. */
+  isGap?: true;
+}
 
 export interface QuietSearch {
   subjects: readonly CaseSubject[];
@@ -76,8 +84,8 @@ export function summaryOf(search: QuietSearch): SummaryParagraph[] {
   return [
     { topic: 'result', text: `${isCalm || isEveryClaimIdle ? 'Not tested. ' : ''}${describeResult(search)}` },
     ...reasons.flatMap((reason) => describeUnjudged(subjects, reason) ?? []),
-    ...paragraphs('idleClaim', idleClaims),
-    ...paragraphs('untried', [untried]),
+    ...paragraphs('idleClaim', idleClaims).map(asGap),
+    ...paragraphs('untried', [untried]).map(asGap),
     ...paragraphs('reached', unrunCode),
     ...paragraphs('standIn', [describeStandIns(subjects).join(' ')]),
     { topic: 'assumed', text: [...stated, describeImplied(subjects)].join(' ') },
@@ -85,6 +93,8 @@ export function summaryOf(search: QuietSearch): SummaryParagraph[] {
     { topic: 'tried', text: describeTried(count) + (unnamed ? ` ${unnamed}` : '') + describeGaps(count) },
   ];
 }
+
+const asGap = (paragraph: SummaryParagraph): SummaryParagraph => ({ ...paragraph, isGap: true });
 
 export function countUnjudged(subjects: readonly CaseSubject[]): number {
   return sum(subjects.flatMap(({ unjudged }) => [...unjudged.values()].map(({ count }) => count)));
@@ -146,5 +156,5 @@ function describeUnjudged(subjects: readonly CaseSubject[], reason: UnjudgedReas
   const inCase = designCase.title === undefined ? '' : ` in “${designCase.title}”`;
   const how = describeDisturbances(example.run, example.disturbances);
   const text = `In ${runs}, ${why}. ${remedy} For example${inCase}, if ${how}:`;
-  return { topic: 'unjudged', text, lines: linesFor(example) };
+  return { topic: 'unjudged', text, lines: linesFor(example), isGap: true };
 }

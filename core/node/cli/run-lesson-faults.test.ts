@@ -12,8 +12,8 @@ async function untestedIn(lesson: string[], ...faults: string[]): Promise<string
 test('a partition of a service that doesn’t use ZooKeeper says so, and offers one that hits', async () => {
   const { exit, stdout } = await callZootrope('run', ...service, '--decide', '0 s: partition model for 20 s');
   expect(exit).toBe(0);
-  expect(stdout).toContain('Not tested. “0 s: partition model for 20 s” hits nothing');
-  const [, offered] = /which model doesn’t use\. .* write (partition:model,caller-\d@0-20000)\n/.exec(stdout) ?? [];
+  expect(stdout).toContain('Not tested. The fault partition:model,server-1@0-20000 hits nothing');
+  const [, offered] = /doesn’t use ZooKeeper\. .* write (partition:model,caller-\d@0-20000)\.\n/.exec(stdout) ?? [];
   expect(await untestedIn(service, offered!)).toBeUndefined();
 });
 
@@ -22,7 +22,7 @@ test.each([
   [lock, '900 s: partition ana for 2 s'],
   [lock, 'pause:ana@900000-902000'],
 ])('in %j, “%s” hits nothing', async (lesson, fault) => {
-  expect(await untestedIn(lesson, fault)).toEqual([expect.stringContaining(fault)]);
+  expect(await untestedIn(lesson, fault)).toEqual([expect.stringContaining('hits nothing')]);
 });
 
 test.each([
@@ -37,5 +37,5 @@ test.each([
 
 test('of two faults, only the one that misses is named', async () => {
   const untested = await untestedIn(lock, '2 s: pause ana for 20 s', '900 s: kill bo');
-  expect(untested).toEqual([expect.stringContaining('kill bo')]);
+  expect(untested).toEqual([expect.stringContaining('kill:bo')]);
 });
