@@ -43,6 +43,9 @@ export interface LoadedCode {
   release: EarlierRelease | undefined;
 }
 
+/** How far a sequel looks beyond the end. */
+const sequelRecords = 2000;
+
 /** Simulates and judges the runs of one case. */
 export class SandboxedCase implements DesignCase {
   readonly title: string | undefined;
@@ -94,13 +97,31 @@ export class SandboxedCase implements DesignCase {
     return !simulateDesign(plan, this.#actorsOf(plan), [], { injectsFaults: false }).failure;
   }
 
+  sequel(): DesignRun | undefined {
+    const { ending, records } = this.asWritten;
+    if (ending !== 'cutShort') return undefined;
+    const plan = { ...this.plan, disturbances: this.plan.disturbances.filter(({ kind }) => kind !== 'runUntil') };
+    const actors = designActors(plan, this.#index, this.#turns.runTurn, {
+      release: this.#code.release,
+      isSequel: true,
+    });
+    this.#turns.beginRun();
+    try {
+      return this.judge(simulateDesign(plan, actors, [], { maxRecords: records.length + sequelRecords }));
+    } catch (error) {
+      // What comes after the end can't be a reason to refuse the design.
+      if (error instanceof ProgramError) return undefined;
+      throw error;
+    }
+  }
+
   #actorsFor(extra: readonly Disturbance[]): Actors {
     if (!extra.some(({ kind }) => kind === 'seed')) return this.#actors;
     return this.#actorsOf(this.#planWith(extra));
   }
 
   #actorsOf(plan: DesignPlan): Actors {
-    return designActors(plan, this.#index, this.#turns.runTurn, this.#code.release);
+    return designActors(plan, this.#index, this.#turns.runTurn, { release: this.#code.release });
   }
 
   #planWith(extra: readonly Disturbance[]): DesignPlan {

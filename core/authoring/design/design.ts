@@ -5,13 +5,25 @@ import type { DesignClaim, DesignPlan, Disturbance } from '../../machines/progra
 import type { TraceRecord } from '../../trace/record.ts';
 import type { InspectedCase } from './inspect-case.ts';
 
-export interface Design<Case extends CaseRun = DesignCase> {
+export interface Design<Case extends CaseRun = DesignCase> extends Evidence {
   /** One, unless it calls `cases`. */
   cases: Case[];
   /** What is wrong with the runs as written. If there is nothing, the design passes. */
   findings: DesignFinding[];
   /** What the author should know, but fails nothing. */
   warnings: DesignDiagnostic[];
+}
+
+export interface Evidence {
+  /** What the runs as written say nothing about, besides the findings. It fails only `check --strict`. */
+  untested: Untested[];
+  /** For each case in which a claim has held: which faults hit, who worked, and what put the claims at risk. */
+  evidence: string[];
+}
+
+/** A search may yet test a claim, or reach a check. */
+export interface Untested extends DesignDiagnostic {
+  of: 'fault' | 'claim' | 'check';
 }
 
 export interface DesignDiagnostic {
@@ -53,6 +65,8 @@ export interface DesignCase extends CaseRun {
   invariants(): DesignClaim[];
   /** What the claims read, and which code has run so far. Call it between runs. */
   inspect(): InspectedCase | undefined;
+  /** How the run as written goes on for a while without its `runUntil`. Undefined unless that has cut it short. */
+  sequel(): DesignRun | undefined;
 }
 
 /** Gives a participant's fields after a record, each as `promised = 2`. It never goes back to an earlier record. */
@@ -144,6 +158,18 @@ export interface ClaimResult {
   truthyValue?: string;
   /** Present if only the clock turned it, at this time after that record. It includes `preludeMs`. */
   atMs?: number;
+  /** Only in a run as written, and if it is true. */
+  doubt?: ClaimDoubt;
+  /** Likewise. A sentence on what `zk.lock` has done for the design. */
+  reliance?: string;
+}
+
+/** Why a claim that is true gets no tick. */
+export interface ClaimDoubt {
+  /** Otherwise, it was tested in part. */
+  isUntested: boolean;
+  /** Completes “It is true, but …”. */
+  reason: string;
 }
 
 export interface Waiter {

@@ -4,6 +4,7 @@ import { preludeMs, zookeeperId, type DesignPlan } from '../../machines/program/
 import { formatLongDuration } from '../../text/duration.ts';
 import { counted } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
+import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { codeEffects } from './code-effects.ts';
@@ -99,7 +100,7 @@ export function skippedStarts({ plan, records }: DesignRun): DesignPlan['starts'
 const isAfterEnd = ({ plan, endMs }: DesignRun, atMs: number): boolean =>
   atMs > endMs && plan.disturbances.some(({ kind }) => kind === 'runUntil');
 
-function untestedLines(run: DesignRun): DesignDiagnostic[] {
+export function untestedLines(run: DesignRun): DesignDiagnostic[] {
   const late = new Set(skippedStarts(run).flatMap(({ atMs, line }) => (isAfterEnd(run, atMs) ? line : [])));
   return [
     ...run.unusedFaults.map((line) => ({
@@ -177,9 +178,17 @@ function errorWarnings({ plan, records }: DesignRun): DesignDiagnostic[] {
     }));
 }
 
-function uncaughtErrors(
-  records: readonly TraceRecord[],
-): { who: string; line: number; text: string; isOwn: boolean }[] {
+interface UncaughtError {
+  who: string;
+  line: number;
+  text: string;
+  isOwn: boolean;
+  atMs: number;
+  /** Present if it is the answer of another participant's method. */
+  thrower: string | undefined;
+}
+
+export function uncaughtErrors(records: readonly TraceRecord[]): UncaughtError[] {
   return records.flatMap((record) => {
     const marks = codeEffects(record).flatMap((effect) =>
       effect.type === 'marked' ? { ...effect.mark, line: effect.line } : [],
@@ -192,7 +201,9 @@ function uncaughtErrors(
           marks
             .filter((other) => other.is === 'zk')
             .find(({ step, path }) => !isOwn && step === 'error' && mark.text.includes(path)) ?? mark;
-        return { who: participantOf(record.actor), line, text, isOwn };
+        const from = record.kind === 'step' && record.event.type === 'refused' && textOf(record.event, 'from');
+        const thrower = from && !isOwn ? participantOf(from) : undefined;
+        return { who: participantOf(record.actor), line, text, isOwn, atMs: record.atMs, thrower };
       });
   });
 }

@@ -7,6 +7,7 @@ import type { Sandbox } from '../sandbox/sandbox.ts';
 import { sourceNames } from '../sandbox/source-names.ts';
 import { SandboxedCase, type LoadedCode } from './design-case.ts';
 import type { Design, DesignCase, DesignDiagnostic } from './design.ts';
+import { toWeigh, weighEvidence } from './evidence/weigh-evidence.ts';
 import { findingsOf, inCase, warningsOf } from './findings.ts';
 import { inspectCase } from './inspect-case.ts';
 import { settingWarnings } from './setting-warnings.ts';
@@ -37,10 +38,12 @@ export function loadDesign(sandbox: Sandbox, source: string, release?: EarlierRe
   }
   const first = load(0);
   const cases = [first, ...first.plan.cases.slice(1).map((_, index) => load(index + 1))];
+  const { warnings, ...evidence } = weighEvidence(cases.map((each) => toWeigh(each, each)));
   return {
     cases,
     findings: findingsOf(cases),
-    warnings: [...cases.flatMap(warningsOf), ...ignored, ...settingWarnings(cases)],
+    warnings: [...cases.flatMap(warningsOf), ...warnings, ...ignored, ...settingWarnings(cases)],
+    ...evidence,
   };
 }
 

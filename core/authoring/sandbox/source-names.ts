@@ -87,6 +87,16 @@ export function textOf(node: AnyNode): string {
   return node.key.type === 'Identifier' ? node.key.name : textOf(node.key);
 }
 
+/** How often the code has this name as a property, a key or a text, other than in its claims. */
+export function mentionsOutsideClaims(program: Program, name: string): number {
+  let count = 0;
+  fullAncestor(program, (node, _, ancestors) => {
+    const mentioned = node.type === 'MemberExpression' ? propertyName(node) : textOf(node);
+    if (mentioned === name && !ancestors.some(isClaim)) count++;
+  });
+  return count;
+}
+
 export function isClaim(node: AnyNode): boolean {
   if (node.type !== 'CallExpression') return false;
   const name = node.callee.type === 'MemberExpression' ? node.callee.object : node.callee;

@@ -26,17 +26,56 @@ interface Stretch {
 }
 
 /** @param alarms the fields that a claim requires to stay unset. @returns a sentence, unless all has run. */
-export function describeUnrun({ code, program, ran }: CodeCoverage, alarms: readonly string[]): string[] {
+export function describeUnrun(coverage: CodeCoverage, alarms: readonly string[]): string[] {
+  const places = stretchesMeantToRun(coverage)
+    .filter((each) => !raisesAlarm(each, alarms))
+    .sort((a, b) => a.first.start - b.first.start)
+    .map((each) => placeOf(each, coverage.code));
+  if (places.length === 0) return [];
+  return [`Never ran: ${places.length > maxPlaces ? formatFirst(places, maxPlaces) : formatList(places)}.`];
+}
+
+/** @returns the faults that never ran, and the claims and assertions that didn't although no condition guards them. */
+export function unreachedCalls(coverage: CodeCoverage): { name: 'fault' | 'claim' | 'assertion'; line: number }[] {
+  const stretches = stretchesMeantToRun(coverage);
+  const flags = flagsOf(coverage.program);
+  const calls: ReturnType<typeof unreachedCalls> = [];
+  fullAncestor(coverage.program, (node, _, ancestors) => {
+    const name = nameOfCall(node);
+    if (!name || !stretches.some((stretch) => contains(stretch, node))) return;
+    if (isSwitchedOff({ first: node, last: node, before: [], path: ancestors.slice(0, -1) }, flags)) return;
+    const isConditional = ancestors.some(({ type }) => ['IfStatement', 'CatchClause', 'SwitchCase'].includes(type));
+    if (name === 'fault' || !isConditional) calls.push({ name, line: node.loc!.start.line });
+  });
+  return calls;
+}
+
+/** Whether this line is in the last statement of its outermost function, and in no loop. */
+export function isLastStep(program: Program, line: number): boolean {
+  const has = ({ loc }: AnyNode): boolean => loc!.start.line <= line && line <= loc!.end.line;
+  let isLast = true;
+  fullAncestor(program, (node, _, ancestors) => {
+    if (!has(node) || !ancestors.some(({ type }) => type.includes('Function'))) return;
+    const rest = node.type === 'BlockStatement' ? node.body.slice(node.body.findIndex(has) + 1) : [];
+    if (rest.length > 0 || /^(DoWhile|While|For\w*)Statement$/.test(node.type)) isLast = false;
+  });
+  return isLast;
+}
+
+function nameOfCall(node: AnyNode): 'fault' | 'claim' | 'assertion' | undefined {
+  if (isClaim(node)) return 'claim';
+  const callee = node.type === 'CallExpression' ? node.callee : undefined;
+  if (callee?.type !== 'MemberExpression' || callee.object.type !== 'Identifier') return undefined;
+  if (callee.object.name === 'fault') return 'fault';
+  return callee.object.name === 'console' && propertyName(callee) === 'assert' ? 'assertion' : undefined;
+}
+
+function stretchesMeantToRun({ program, ran }: CodeCoverage): Stretch[] {
   const stretches = unrunStretches(program, new Set(ran));
   const flags = flagsOf(program);
   const off = stretches.filter((stretch) => isSwitchedOff(stretch, flags));
   const unused = usedOnlyIn(program, off);
-  const places = stretches
-    .filter((each) => !off.includes(each) && !unused.has(functionName(each)) && !raisesAlarm(each, alarms))
-    .sort((a, b) => a.first.start - b.first.start)
-    .map((each) => placeOf(each, code));
-  if (places.length === 0) return [];
-  return [`Never ran: ${places.length > maxPlaces ? formatFirst(places, maxPlaces) : formatList(places)}.`];
+  return stretches.filter((each) => !off.includes(each) && !unused.has(functionName(each)));
 }
 
 /** Only the outermost, and none in a claim. */

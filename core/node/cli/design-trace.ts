@@ -4,7 +4,7 @@ import { UsageError } from '../../text/usage-error.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { DesignReport } from '../design/design-report.ts';
 import { judgeInThread } from '../design/run-in-thread.ts';
-import { designStatus, located, printDesignWarnings } from '../docs/design-verdict.ts';
+import { designStatus, located, printDesignDoubts } from '../docs/design-verdict.ts';
 import type { TextLocation } from '../docs/report.ts';
 import type { PlayedFence } from './fence-at-line.ts';
 import { printDesign } from './print-design.ts';
@@ -37,8 +37,8 @@ export function checkDesignTrace(file: string, trace: Trace, json: boolean | und
 }
 
 export function playDesignTrace(file: string, trace: Trace): PlayedFence {
-  const { sequence, warnings, findings } = judgeDesignTrace(file, trace);
-  printDesignWarnings({ warnings: [...warnings, ...findings] }, codeIn(file));
+  const { sequence, warnings, findings, untested } = judgeDesignTrace(file, trace);
+  printDesignDoubts({ warnings: [...warnings, ...findings], untested }, codeIn(file));
   // The author's caption and moment describe the simulation.
   return { design: { sequence: sequence!, caption: undefined }, options: {} };
 }

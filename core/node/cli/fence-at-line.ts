@@ -1,7 +1,7 @@
 import type { Diagram } from '../../pictures/frame/chart/diagram.ts';
 import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
 import { checkDesign } from '../docs/check-design.ts';
-import { located, printDesignWarnings } from '../docs/design-verdict.ts';
+import { located, printDesignDoubts } from '../docs/design-verdict.ts';
 import { checkFigure, type CheckedFigure } from '../docs/check-figure.ts';
 import { machineReader } from '../docs/fence-machine.ts';
 import { fencesIn } from '../docs/fences.ts';
@@ -47,9 +47,9 @@ export async function fenceAtLine(file: string, options: Options): Promise<Playe
 
 /** Like a text, it is drawn whether or not its claims hold. @throws {UsageError} */
 export function playDesign(source: string, place: TextLocation): PlayedFence {
-  const { sequence, spec, mistake, warnings, findings } = checkDesign(source);
+  const { sequence, spec, mistake, warnings, findings, untested } = checkDesign(source);
   if (!sequence) throw new UsageError(located(mistake!, place));
-  printDesignWarnings({ warnings: [...warnings, ...findings] }, place);
+  printDesignDoubts({ warnings: [...warnings, ...findings], untested }, place);
   return playedDesign(sequence, spec);
 }
 

@@ -168,8 +168,8 @@ function checkPage(
   const checked = figures.map((figure, at): Checked | PageDesign => {
     if ('attributes' in figure || !figure.isDesign) return withoutTrace(withTickWarnings(check(figure, at)));
     show(`${file}:${figure.line}`, at / figures.length);
-    const { mistake, claims, findings, warnings } = checkDesign(figure.text);
-    const design = { mistake, claims, findings, warnings, logs: [] };
+    const { mistake, claims, findings, warnings, untested, evidence } = checkDesign(figure.text);
+    const design = { mistake, claims, findings, warnings, untested, evidence, logs: [] };
     return {
       file,
       line: figure.line,
@@ -290,7 +290,17 @@ function report(
   };
 }
 
-function reportDesign({ file, line, design, verdict }: PageDesign, { json, write, strict }: Options) {
+/** Warns of a “True.” that an earlier release wrote of claims that weren't tested. */
+function withStaleVerdict({ line, design, verdict }: PageDesign): DesignReport {
+  const isStale = !verdict?.isOutdated && verdict?.stands?.trimStart().startsWith('> True.');
+  if (!verdict || !isStale || !design.claims.some(({ doubt }) => doubt?.isUntested)) return design;
+  const message = 'This verdict says “True” of a claim that wasn’t tested; --write updates it.';
+  return { ...design, warnings: [...design.warnings, { line: verdict.at + 2 - line, message }] };
+}
+
+function reportDesign(checked: PageDesign, { json, write, strict }: Options) {
+  const { file, line, verdict } = checked;
+  const design = write ? checked.design : withStaleVerdict(checked);
   const outdated = !write && verdict?.isOutdated ? verdict.at + 1 : undefined;
   if (!json) {
     const place = { file, firstLine: line };

@@ -33,7 +33,7 @@ export function printDesign(report: DesignReport, place: TextLocation, options: 
       sequence.heading ? [`${sequence.heading}:`] : [],
       sequenceLines(sequence),
       logs.map((log) => logLine(log, place)),
-      verdicts,
+      [...verdicts, ...report.evidence.map((text) => `Evidence: ${oneLine(text)}`)],
       compared,
     ];
     writeTo(stream, blocks.flatMap((lines) => (lines.length > 0 ? `${lines.join('\n')}\n` : [])).join('\n'));

@@ -1,5 +1,5 @@
 import type { Comparison } from '../../analysis/check/comparison.ts';
-import type { Design, DesignDiagnostic, DesignFinding } from '../../authoring/design/design.ts';
+import type { ClaimDoubt, Design, DesignDiagnostic, DesignFinding } from '../../authoring/design/design.ts';
 import type { DesignLog } from '../../authoring/design/logs-of.ts';
 import type {
   DesignCounterexample,
@@ -12,11 +12,11 @@ import type { ProgramEvent } from '../../machines/program/protocol.ts';
 import type { Trace } from '../../trace/record.ts';
 
 /** What commands and fences show of a design. It is plain data, since it comes from another thread. */
-export interface DesignReport extends Pick<Design, 'warnings'> {
+export interface DesignReport extends Pick<Design, 'warnings' | 'untested' | 'evidence'> {
   /** Why it can't be run. Everything else is then empty. */
   mistake?: DesignDiagnostic;
   /** A claim holds if it does so in every case that makes it. Null if one of them couldn't judge it. */
-  claims: (DesignClaim & { holds: boolean | null })[];
+  claims: (DesignClaim & { holds: boolean | null; doubt?: ClaimDoubt })[];
   findings: DesignFinding[];
   /** From `console.log`. */
   logs: DesignLog[];
@@ -27,7 +27,7 @@ export interface DesignReport extends Pick<Design, 'warnings'> {
 }
 
 export function mistakeReport({ line = 1, message }: { line?: number | undefined; message: string }): DesignReport {
-  return { mistake: { line, message }, claims: [], findings: [], warnings: [], logs: [] };
+  return { mistake: { line, message }, claims: [], findings: [], warnings: [], untested: [], evidence: [], logs: [] };
 }
 
 export type DesignRequest =

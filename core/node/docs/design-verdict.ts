@@ -19,33 +19,52 @@ export function printDesignWarnings({ warnings }: Pick<DesignReport, 'warnings'>
   printWarnings({ warnings: warnings.map(({ line, message }) => ({ line, says: oneLine(message) })) }, place);
 }
 
+/** For commands that only draw, and so print no verdict. */
+export function printDesignDoubts(
+  { warnings, untested }: Pick<DesignReport, 'warnings' | 'untested'>,
+  place: TextLocation,
+): void {
+  const gaps = untested.map(({ line, message }) => ({ line, message: `Not tested. ${message}` }));
+  printDesignWarnings({ warnings: [...warnings, ...gaps] }, place);
+}
+
 export function claimText({ kind, text }: DesignReport['claims'][number]): string {
   return oneLine(kind === 'bug' ? `Shows the bug: ${text}` : text);
 }
 
 /** @returns a line for each claim and finding. A false claim is among the findings. */
-export function verdictLines({ claims, findings }: DesignReport, place: TextLocation, color: boolean): string[] {
-  const others = claims
-    .filter(({ holds }) => holds !== false)
-    .map((claim) => {
-      const mark = claim.holds ? markOf('holds', color) : `${markOf('untested', color)} Not tested.`;
-      return { line: claim.line, message: `${mark} ${claimText(claim)}` };
-    });
+export function verdictLines(report: DesignReport, place: TextLocation, color: boolean): string[] {
+  const { claims, findings } = report;
+  const held = claims
+    .filter(({ holds, doubt }) => holds && !doubt?.isUntested)
+    .map((claim) => ({
+      line: claim.line,
+      message: claim.doubt
+        ? `${markOf('warns', color)} “${claimText(claim)}” is true, but ${claim.doubt.reason}.`
+        : `${markOf('holds', color)} ${claimText(claim)}`,
+    }));
+  const unjudged = claims
+    .filter(({ holds }) => holds === null)
+    .map((claim) => ({ ...claim, message: claimText(claim) }));
+  const untested = [...unjudged, ...report.untested].map(({ line, message }) => ({
+    line,
+    message: `${markOf('untested', color)} Not tested. ${message}`,
+  }));
   const failures = findings.map(({ line, message }) => ({ line, message: `${markOf('fails', color)} ${message}` }));
-  return [...others, ...failures].sort((a, b) => a.line - b.line).map((result) => located(result, place));
+  return [...held, ...untested, ...failures].sort((a, b) => a.line - b.line).map((result) => located(result, place));
 }
 
 export const withoutClaim =
   'This design has no claim, so nothing was checked, except for hangs. Add one: claim.always(text, () => …)';
 
-export function untestedIn({ claims, findings }: DesignReport): DesignDiagnostic[] {
+export function untestedIn({ claims, findings, untested }: DesignReport): DesignDiagnostic[] {
   const unjudged = claims.filter(({ holds }) => holds === null).map(({ line, text }) => ({ line, message: text }));
-  return [...unjudged, ...findings.filter(({ kind }) => kind === 'untested')];
+  return [...unjudged, ...findings.filter(({ kind }) => kind === 'untested'), ...untested];
 }
 
 /** @returns the `--json` report, which has a text's fields and `findings`. */
 export function designJson(report: DesignReport, firstLine = 1) {
-  const { mistake, claims, findings, warnings } = report;
+  const { mistake, claims, findings, warnings, evidence } = report;
   const toJson = ({ line, message }: DesignDiagnostic, code = 'design') => ({
     line: line + firstLine - 1,
     code,
@@ -57,5 +76,6 @@ export function designJson(report: DesignReport, firstLine = 1) {
     untested: untestedIn(report).map((untested) => toJson(untested)),
     ...(warnings.length > 0 && { warnings: warnings.map((warning) => toJson(warning)) }),
     findings: findings.map((finding) => toJson(finding, finding.kind)),
+    ...(evidence.length > 0 && { evidence }),
   };
 }

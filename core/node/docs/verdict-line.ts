@@ -1,7 +1,7 @@
 import { verdictOf, type Verdict } from '../../authoring/language/judge/verdict.ts';
 import type { CheckedFigure } from './check-figure.ts';
 import type { DesignReport } from '../design/design-report.ts';
-import { claimText, designStatus, untestedIn } from './design-verdict.ts';
+import { claimText, designStatus } from './design-verdict.ts';
 import { printable } from '../../text/printable.ts';
 import { falseNumber, wordingOf } from './false-number.ts';
 import type { Fence } from './fences.ts';
@@ -90,16 +90,15 @@ export function designVerdictLine(
   if (designStatus(design) !== 0) return undefined;
   const { at, indent, stands, inserted } = placeUnder(lines, fence);
   const claims = design.claims.map((claim) => claimText(claim).replace(/[^.?!…]$/, '$&.')).join(' ');
-  const lead = claims === '' || untestedIn(design).length > 0 ? 'Not tested' : 'True';
+  const lead = claims === '' || design.claims.some(({ doubt }) => doubt?.isUntested) ? 'Not tested' : 'True';
   const due = `${indent}> ${lead}. ${asMarkdownText(printable(claims)) || 'This design has no claim.'}`;
   if (!plain.test(stands)) return claims === '' ? undefined : inserted(due);
   // The words are the author's own, so no release changes them: any others weren't checked.
-  return {
-    at,
-    stands: lines[at]!,
-    due: [due],
-    isOutdated: asPlainText(stands) !== asPlainText(due.slice(indent.length)),
-  };
+  // “True.” is still true of claims that weren't tested, and earlier releases wrote it of them.
+  const current = due.slice(indent.length);
+  const accepted = claims === '' ? [current] : [current, current.replace(lead, 'True')];
+  const isOutdated = !accepted.map(asPlainText).includes(asPlainText(stands));
+  return { at, stands: lines[at]!, due: [due], isOutdated };
 }
 
 /** @returns where a fence's verdict belongs, what stands there, and a function that makes room for a new one. */

@@ -43,9 +43,11 @@ interface DrawnRuns {
   logs: DesignDiagnostic[];
 }
 
-export interface WrittenReply extends DrawnRuns, Pick<Design, 'findings' | 'warnings'> {
+export interface WrittenReply extends DrawnRuns, Pick<Design, 'findings' | 'warnings' | 'untested' | 'evidence'> {
   is: 'written';
   claims: DesignRun['plan']['claims'];
+  /** Whether a claim was tested only in part. A warning says why. */
+  hasDoubt: boolean;
   replay?: ReplayReply | undefined;
 }
 
@@ -66,7 +68,7 @@ export interface SearchReply extends Pick<DesignSearch, 'runs' | 'part' | 'unjud
 
 /** @param judged the design's real runs, if those are to be drawn. */
 export function writtenReply(design: Design, judged: Design<CaseRun> = design): WrittenReply {
-  const { cases, findings, warnings } = judged;
+  const { cases, findings, warnings, untested, evidence } = judged;
   return {
     is: 'written',
     ...diagramOf(cases.map(({ asWritten }, index) => ({ source: design.cases[index]!, run: asWritten }))),
@@ -74,6 +76,9 @@ export function writtenReply(design: Design, judged: Design<CaseRun> = design): 
     claims: cases.flatMap(({ plan }) => plan.claims),
     findings,
     warnings,
+    untested,
+    evidence,
+    hasDoubt: cases.some(({ asWritten }) => asWritten.claims.some(({ doubt }) => doubt?.isUntested === false)),
   };
 }
 

@@ -31,7 +31,9 @@ export function verdictOf(state: RunnerState): PageVerdict {
   const { written, mistake, replay, search, found } = state;
   if (mistake) return { mark: 'harm', heading: 'It doesn’t run.', notes: [{ ...mistake, kind: 'error' }] };
   if (!written) return { mark: 'idle', heading: 'Running…', notes: [] };
-  const verdict = writtenVerdict(written);
+  // A search says for itself which claims it has put at risk, and which lines it has reached.
+  const untested = search || found ? written.untested.filter(({ of }) => of === 'fault') : written.untested;
+  const verdict = writtenVerdict({ ...written, untested });
   const { notes } = verdict;
   const hint = replay && replay.outcome !== 'breaks' ? replayHints[replay.outcome] : undefined;
   if (state.isSearching) return { mark: 'idle', heading: 'Searching…', hint, notes };
@@ -77,13 +79,14 @@ export function marksOf({ notes }: PageVerdict): { kind: LineNote['kind']; line:
     .reverse();
 }
 
-export function writtenVerdict({ findings, warnings, claims }: WrittenReply, where = 'as written'): PageVerdict {
+export function writtenVerdict(written: WrittenReply, where = 'as written'): PageVerdict {
+  const { findings, warnings, untested, evidence, claims } = written;
   const notes = [
     ...findings.map((finding): LineNote => ({ ...finding, kind: finding.kind === 'untested' ? 'fault' : 'harm' })),
-    ...warnings.map((warning): LineNote => ({ ...warning, kind: 'fault' })),
+    ...[...untested, ...warnings].map((warning): LineNote => ({ ...warning, kind: 'fault' })),
   ];
   if (findings.some(({ kind }) => kind !== 'untested')) return { mark: 'harm', heading: `It fails ${where}.`, notes };
-  if (findings.length > 0) return { mark: 'waits', heading: 'Not tested.', notes };
+  if (findings.length + untested.length > 0) return { mark: 'waits', heading: 'Not tested.', notes };
   if (claims.length === 0)
     return {
       mark: 'idle',
@@ -94,9 +97,12 @@ export function writtenVerdict({ findings, warnings, claims }: WrittenReply, whe
   if (claims.some(({ kind }) => kind === 'bug'))
     return { mark: 'waits', heading: 'It shows the bug, as claimed.', notes };
   return {
-    mark: 'holds',
-    heading: `It passes ${where}.`,
-    hint: '“Break it” tries other timings, lost messages and crashes.',
+    mark: written.hasDoubt ? 'waits' : 'holds',
+    heading: written.hasDoubt ? `It passes ${where}, in part.` : `It passes ${where}.`,
+    hint: [
+      ...(evidence.length === 1 ? evidence : []),
+      '“Break it” tries other timings, lost messages and crashes.',
+    ].join(' '),
     notes,
   };
 }

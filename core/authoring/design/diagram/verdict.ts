@@ -103,13 +103,23 @@ export function endingRows(source: DiagramSource, rows: readonly DraftRow[]): Dr
   return [...waits.values(), ...judging].map(landmark);
 }
 
+function trueOutcome(source: DiagramSource, result: ClaimResult): SequenceOutcome {
+  const { claim, doubt, reliance } = result;
+  const details = [...(doubt ? [`It is true, but ${doubt.reason}.`] : []), ...(reliance ? [reliance] : [])];
+  return {
+    text: doubt?.isUntested ? `Not tested: “${claim.text}”` : claim.text,
+    look: showsBug(result) ? 'harm' : doubt || isStuck(source) ? 'plain' : 'safe',
+    ...(details.length > 0 && { detail: details.join(' ') }),
+  };
+}
+
 /** A run that has failed lists only what is wrong with it. */
 export function verdictLines(source: DiagramSource, isCounterexample: boolean): SequenceOutcome[] {
   const { claims, error, ending, waiting, livelock, nameOf } = source;
   const outcomes = (isCounterexample || hasFailed(source) ? claims.filter(isBroken) : claims).map(
     (result): SequenceOutcome => {
       const { claim, holds, read } = result;
-      if (holds) return { text: claim.text, look: showsBug(result) ? 'harm' : isStuck(source) ? 'plain' : 'safe' };
+      if (holds) return trueOutcome(source, result);
       const text = `${isBroken(result) ? 'Broken' : 'Doesn’t happen'}: “${claim.text}”`;
       return { text, look: 'harm', detail: read ? `Here, ${read}.` : undefined };
     },

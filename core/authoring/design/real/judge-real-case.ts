@@ -5,7 +5,7 @@ import { narrator, preludeMs, zookeeperId } from '../../../machines/program/desi
 import { formatDuration } from '../../../text/duration.ts';
 import { operationOf } from '../../../trace/fields.ts';
 import type { SendRecord, TraceRecord } from '../../../trace/record.ts';
-import type { CaseRun, DesignCase, DesignDiagnostic, DesignRun, UnjudgedDesignRun } from '../design.ts';
+import type { CaseRun, DesignCase, DesignDiagnostic, DesignRun, UnjudgedDesignRun, Waiter } from '../design.ts';
 import { nameOf } from '../findings.ts';
 import { RunMonitor } from './run-monitor.ts';
 
@@ -13,6 +13,8 @@ export interface RealCase extends CaseRun {
   simulated: DesignRun;
   /** Why claims that look true are left unjudged. */
   untested: DesignDiagnostic[];
+  /** Who still waits at the end, if the server didn't let us see whether that is a hang. */
+  unexplained: Waiter[];
   grantedMs: number;
   isStopped: boolean;
 }
@@ -25,7 +27,7 @@ export function judgeRealCase(source: DesignCase, records: readonly TraceRecord[
   const isObserved = end?.kind === 'end' && !end.unobserved;
   const monitor = new RunMonitor(plan, records);
   const judged = source.judge(unjudgedRun(records, monitor, simulated));
-  const common = { title, plan, simulated, grantedMs: monitor.sessionMs, isStopped };
+  const common = { title, plan, simulated, grantedMs: monitor.sessionMs, isStopped, unexplained: [] };
   const delayed = monitor.faults.flatMap(({ fault, hit }) => (hit && fault.kind === 'delay' ? hit.seq : []));
   const run: DesignRun = { ...judged, ...endingOf(judged, simulated, isObserved), real: { delayed } };
   const unfinished: DesignRun = { ...run, ending: 'cutShort', waiting: [], unusedFaults: [], claims: [] };
@@ -45,7 +47,8 @@ export function judgeRealCase(source: DesignCase, records: readonly TraceRecord[
   // Whatever went wrong did happen, with or without the fault.
   const isProvisional = untested.length > 0 || run.error !== undefined;
   const claims = run.claims.filter(({ claim, holds }) => !isProvisional || holds === (claim.kind === 'bug'));
-  return { ...common, asWritten: { ...run, claims }, untested };
+  const unexplained = judged.ending === 'hang' && run.ending === 'finished' ? judged.waiting : [];
+  return { ...common, asWritten: { ...run, claims }, untested, unexplained };
 }
 
 const emits =

@@ -3,8 +3,9 @@
 import type { Comparison } from '../../../analysis/check/comparison.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import type { Design, DesignDiagnostic, DesignFinding } from '../design.ts';
-import { falseClaim, findingsOf, inCase, warningsOf } from '../findings.ts';
+import type { Design, DesignDiagnostic, DesignFinding, Untested } from '../design.ts';
+import { toWeigh, weighEvidence } from '../evidence/weigh-evidence.ts';
+import { falseClaim, findingsOf, inCase, nameOf, warningsOf } from '../findings.ts';
 import { compareCase, joinComparisons } from './compare-cases.ts';
 import { splitCases, withOneServer } from './design-trace.ts';
 import { judgeRealCase, type RealCase } from './judge-real-case.ts';
@@ -26,13 +27,20 @@ export function judgeRealDesign(design: Design, trace: Trace): RealDesign {
       0,
       header.design!.code.split('\n').findIndex((text) => text.includes('zookeeper(')),
     );
+  const { warnings, untested, evidence } = weighEvidence(
+    cases.flatMap((each, index) =>
+      each.isStopped || each.untested.length > 0 ? [] : toWeigh(each, design.cases[index]!),
+    ),
+  );
   return {
     cases,
+    untested: [...untested, ...cases.flatMap(unexplainedWaits)],
+    evidence,
     findings: [
       ...(finished.length > 0 ? findingsOf(finished) : []),
       ...cases.flatMap((each) => realFindings(each, line)),
     ],
-    warnings: [...timeoutWarnings(cases, line), ...finished.flatMap(warningsOf)],
+    warnings: [...timeoutWarnings(cases, line), ...finished.flatMap(warningsOf), ...warnings],
     comparison: joinComparisons(cases.map((each, index) => compareCase(each, { header, records: parts[index] ?? [] }))),
   };
 }
@@ -48,6 +56,13 @@ function realFindings(each: RealCase, line: number): DesignFinding[] {
       message: 'Not tested: the run was stopped before its end.',
     });
   return findings.map((finding) => ({ ...finding, message: inCase(each, finding.message) }));
+}
+
+function unexplainedWaits(each: RealCase): Untested[] {
+  return each.unexplained.map(({ who, line }) => {
+    const message = `${nameOf(each.plan, who)} still waits at the end. That may be a hang, but the run couldn’t observe the znodes.`;
+    return { line, message: inCase(each, message), of: 'check' };
+  });
 }
 
 function timeoutWarnings(cases: readonly RealCase[], line: number): DesignDiagnostic[] {

@@ -1,0 +1,165 @@
+/** Whether each fault that the author wrote has met any work. */
+
+import {
+  latencyMs,
+  preludeMs,
+  volatileFields,
+  zookeeperId,
+  type ImmediateFault,
+} from '../../../machines/program/design-protocol.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
+import type { StepRecord } from '../../../trace/record.ts';
+import { codeEffects } from '../code-effects.ts';
+import { declaredFaults, faultsRequestedIn, type RequestedFault } from '../design-scenario.ts';
+import type { DesignRun } from '../design.ts';
+import { nameOf, skippedStarts } from '../findings.ts';
+import { overlaps, type Period, type Workload } from './workload.ts';
+
+/** A line of the design, however often it has run. */
+export interface WrittenFault {
+  line: number;
+  /** Such as `pause`. */
+  noun: string;
+  /** When it first hit, in the time of the records. Infinity if it never did. */
+  hitMs: number;
+  /** A sentence, if it never hit. */
+  miss: string | undefined;
+}
+
+interface RunWithWork {
+  run: DesignRun;
+  workloads: readonly Workload[];
+}
+
+const nouns: Record<ImmediateFault['kind'], string> = {
+  kill: 'crash',
+  pause: 'pause',
+  partition: 'partition',
+  drop: 'lost message',
+  fail: 'failed call',
+  delay: 'delay',
+  duplicate: 'duplicate',
+  skew: 'skew',
+};
+
+export const requestedFaults = ({ plan, records }: Pick<DesignRun, 'plan' | 'records'>): RequestedFault[] => [
+  ...declaredFaults(plan.disturbances),
+  ...records.flatMap(faultsRequestedIn),
+];
+
+export function writtenFaults(run: DesignRun, workloads: readonly Workload[]): WrittenFault[] {
+  const byLine = new Map<number, WrittenFault>();
+  for (const requested of requestedFaults(run)) {
+    const { fault, fromMs, line = 1 } = requested;
+    const earlier = byLine.get(line);
+    if (earlier && earlier.miss === undefined) continue;
+    const noun = nouns[fault.kind];
+    const why = whyMissed({ run, workloads }, requested);
+    const miss = why && `The ${noun} at ${timeOf(fromMs)} hits nothing: ${why}.`;
+    if (!earlier || !miss) byLine.set(line, { line, noun, hitMs: miss ? Infinity : fromMs, miss });
+  }
+  return [...byLine.values()].sort((a, b) => a.line - b.line);
+}
+
+const timeOf = (atMs: number): string => formatDuration(Math.round(atMs - preludeMs));
+
+/** @returns a clause, or undefined if it hits. */
+function whyMissed(source: RunWithWork, requested: RequestedFault): string | undefined {
+  const { fault, fromMs, line = 1 } = requested;
+  const { run, workloads } = source;
+  if (fault.kind === 'skew') {
+    const isNoticed = noticesSkew(workloadOf(source, fault.who), fromMs);
+    return isNoticed ? undefined : `${nameOf(run.plan, fault.who)} doesn’t read its clock after that`;
+  }
+  if ('nth' in fault && run.unusedFaults.includes(line)) return 'no such message follows it';
+  const period =
+    'nth' in fault ? periodOfMessage(run, fault, fromMs) : periodOf(beginningOf(run, requested), fault.forMs);
+  const parties = 'other' in fault ? [fault.who, fault.other] : [fault.who];
+  if (parties.includes(zookeeperId)) {
+    const clients = workloads.filter(({ who }) => parties.length === 1 || parties.includes(who));
+    if (clients.some((client) => needsSession(run, client, period))) return undefined;
+    return `${clients.length === 1 ? `${nameOf(run.plan, clients[0]!.who)} doesn’t need` : 'nobody needs'} ZooKeeper then`;
+  }
+  if ('nth' in fault) return undefined;
+  if (fault.kind !== 'partition') return whyIdle(source, fault, period);
+  const isHeld = workloads.some(
+    ({ who, sent }) =>
+      parties.includes(who) && sent.some((each) => parties.includes(each.to) && overlaps(each, period)),
+  );
+  const [one, other] = parties.map((who) => nameOf(run.plan, who));
+  return isHeld ? undefined : `no message passes between ${one} and ${other} while it lasts`;
+}
+
+const workloadOf = ({ workloads }: RunWithWork, who: string): Workload => workloads.find((each) => each.who === who)!;
+
+const periodOf = (fromMs: number, forMs = Infinity): Period => ({ fromMs, toMs: fromMs + forMs });
+
+/** A real run moves a fault to the step that it is aimed at. */
+function beginningOf({ real, records }: DesignRun, { fault, fromMs }: RequestedFault): number {
+  const made = (real ? records : []).filter(
+    (record) => record.kind === 'fault' && record.change === 'begins' && record.fault.type === fault.kind,
+  );
+  return made.map(({ atMs }) => atMs).sort((a, b) => Math.abs(a - fromMs) - Math.abs(b - fromMs))[0] ?? fromMs;
+}
+
+/** A heartbeat may be hit after the last record. */
+function periodOfMessage(
+  { records }: DesignRun,
+  fault: Extract<ImmediateFault, { nth: number }>,
+  fromMs: number,
+): Period {
+  const sends = records.filter(
+    (record) =>
+      record.kind === 'send' &&
+      record.atMs >= fromMs &&
+      participantOf(record.actor) === fault.who &&
+      participantOf(record.to) === fault.other,
+  );
+  return periodOf(sends[fault.nth - 1]?.atMs ?? records.at(-1)!.atMs + latencyMs, latencyMs);
+}
+
+function isWorking({ turns, busy }: Workload, period: Period): boolean {
+  return turns.some(({ atMs }) => overlaps(periodOf(atMs, 0), period)) || busy.some((each) => overlaps(each, period));
+}
+
+/** Code that runs later may find that its session has expired. */
+function needsSession({ real, records }: DesignRun, client: Workload, period: Period): boolean {
+  if (client.sessionSinceMs > period.toMs) return false;
+  const isUnobserved = real !== undefined && records.every(({ kind }) => kind !== 'znode');
+  const isAtStake = client.stakes.some((stake) => overlaps(stake, period));
+  return isUnobserved || isAtStake || isWorking(client, periodOf(period.fromMs));
+}
+
+function whyIdle(source: RunWithWork, { kind, who }: ImmediateFault, period: Period): string | undefined {
+  const { run, workloads } = source;
+  const own = workloadOf(source, who);
+  const isCalled = workloads.some(({ sent }) => sent.some((each) => each.to === who && overlaps(each, period)));
+  const missesStart = skippedStarts(run).some(
+    (start) => start.who === who && overlaps(periodOf(preludeMs + start.atMs, 0), period),
+  );
+  if (isCalled || missesStart || isWorking(own, period) || needsSession(run, own, period)) return undefined;
+  const before = own.turns.filter(({ atMs }) => atMs < period.fromMs);
+  const next = own.turns[before.length];
+  // A crash tests what is kept for later work, and erases the memory and the status that a claim may read.
+  if (kind === 'kill' && before.length > 0 && (next || hasVolatileState(before))) return undefined;
+  const name = nameOf(run.plan, who);
+  if (next) return `${name} has nothing to do until ${timeOf(next.atMs)}`;
+  return before.length > 0 ? `${name} is done at ${timeOf(before.at(-1)!.atMs)}` : `${name} never has anything to do`;
+}
+
+function hasVolatileState(turns: readonly StepRecord[]): boolean {
+  const changes = turns.flatMap(codeEffects).flatMap((effect) => (effect.type === 'turnEnded' ? effect.changes : []));
+  return changes.some(([name]) => Object.values(volatileFields).includes(name));
+}
+
+/** A TTL that is set later is as long on the wrong clock as on the right one. */
+function noticesSkew({ turns }: Workload, fromMs: number): boolean {
+  return turns.some((step) =>
+    codeEffects(step).some((effect) => {
+      if (effect.type === 'turnEnded') return effect.hasReadClock && step.atMs >= fromMs;
+      const ttlMs = effect.type === 'marked' && effect.mark.is === 'key' ? effect.mark.ttlMs : undefined;
+      return ttlMs !== undefined && step.atMs < fromMs && fromMs < step.atMs + ttlMs;
+    }),
+  );
+}
