@@ -6,7 +6,7 @@
   import { nameOf } from '../../core/text/names.ts';
   import type { ExerciseVerdict } from '../../lessons/kit/exercise/judge.ts';
   import Verdict from '../player/Verdict.svelte';
-  import { verdictLooks } from './outcome.ts';
+  import { lookOf } from './outcome.ts';
 
   interface Props {
     verdict: ExerciseVerdict | undefined;
@@ -19,7 +19,7 @@
 
 <div role="status" data-verdict={verdict?.verdict}>
   {#if verdict}
-    {@const { lead, mark } = verdictLooks[verdict.verdict]}
+    {@const { lead, mark } = lookOf(verdict)}
     {@const text = escaped(withUnbrokenTimes(verdict.text))}
     <Verdict
       {mark}

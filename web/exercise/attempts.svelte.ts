@@ -7,7 +7,7 @@ import type { OptionStatus } from '../player/beat-source.ts';
 import { createDraft, isSameSource } from './draft.svelte.ts';
 import { Engine } from './engine.svelte.ts';
 import { ExerciseSource, idleStatus } from './exercise-source.svelte.ts';
-import { type CodeOutcome, type PreparedExercise, preparedSources, verdictLooks } from './outcome.ts';
+import { type CodeOutcome, type PreparedExercise, preparedSources, lookOf } from './outcome.ts';
 
 /** A version of the code that the opponent has judged. */
 interface CodeVersion {
@@ -70,7 +70,7 @@ export class CodeAttempts {
     const { label, verdict } = version;
     const isChosen = version === this.current;
     const isSeen = this.#seen.includes(version) || (isChosen && this.player.status.isDone);
-    const { mark, lead } = verdictLooks[verdict.verdict];
+    const { mark, lead } = lookOf(verdict);
     const result = capitalize(version.result ?? lead);
     return { label, isChosen, tried: isSeen ? { result, mark } : undefined };
   }

@@ -33,12 +33,16 @@ export interface PreparedExercise {
   takes: readonly (() => Promise<{ default: ExerciseTake }>)[];
 }
 
-export const verdictLooks = {
+const verdictLooks = {
   broken: { lead: 'Broken', mark: 'harm' },
   incomplete: { lead: 'Not done', mark: 'waits' },
   error: { lead: 'Error', mark: 'harm' },
   holds: { lead: 'Held', mark: 'holds' },
 };
+
+export function lookOf({ verdict, untested }: ExerciseVerdict): { lead: string; mark: string } {
+  return untested ? { lead: 'Not tested', mark: 'waits' } : verdictLooks[verdict];
+}
 
 export function preparedSources({ start, edits }: ExerciseTask): ProgramSource[] {
   return [start, ...edits.map(({ source }) => ({ ...start, ...source }))];

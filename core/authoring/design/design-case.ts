@@ -44,7 +44,7 @@ export interface LoadedCode {
 }
 
 /** How far a sequel looks beyond the end. */
-const sequelRecords = 2000;
+const sequelRecords = 800;
 
 /** Simulates and judges the runs of one case. */
 export class SandboxedCase implements DesignCase {
@@ -99,7 +99,7 @@ export class SandboxedCase implements DesignCase {
 
   sequel(): DesignRun | undefined {
     const { ending, records } = this.asWritten;
-    if (ending !== 'cutShort') return undefined;
+    if (ending !== 'cutShort' || this.plan.claims.length === 0) return undefined;
     const plan = { ...this.plan, disturbances: this.plan.disturbances.filter(({ kind }) => kind !== 'runUntil') };
     const actors = designActors(plan, this.#index, this.#turns.runTurn, {
       release: this.#code.release,

@@ -97,6 +97,17 @@ export function mentionsOutsideClaims(program: Program, name: string): number {
   return count;
 }
 
+/** Whether the code changes this property only under an `if`, as a check that raises an alarm does. */
+export function isSetOnlyUnderIf(program: Program, name: string): boolean {
+  const isUnderIf: boolean[] = [];
+  fullAncestor(program, (node, _, ancestors) => {
+    const target = node.type === 'AssignmentExpression' ? node.left : node.type === 'UpdateExpression' && node.argument;
+    if (!target || target.type !== 'MemberExpression' || propertyName(target) !== name) return;
+    isUnderIf.push(ancestors.some(({ type }) => type === 'IfStatement'));
+  });
+  return isUnderIf.length > 0 && isUnderIf.every(Boolean);
+}
+
 export function isClaim(node: AnyNode): boolean {
   if (node.type !== 'CallExpression') return false;
   const name = node.callee.type === 'MemberExpression' ? node.callee.object : node.callee;

@@ -10,10 +10,12 @@ import {
   type GoalFailure,
   type JudgedRun,
   type OpponentProgress,
+  type RunPlan,
 } from '../../../core/analysis/search/opponent.ts';
 import type { ProgramSource } from '../../../core/trace/record.ts';
 import { countFaults, describeFaults, type LineMark } from './describe.ts';
 import type { Exercise, SceneRun } from './exercise.ts';
+import { isMissed } from './is-missed.ts';
 import { loadProgram, playExercise, type ExerciseRun, type LoadedProgram } from './play.ts';
 
 /** Plain data. Its strings may contain the reader's own, so they must be shown as text. */
@@ -21,6 +23,8 @@ export interface ExerciseVerdict {
   verdict: 'holds' | GoalFailure['verdict'];
   /** What happened, or what the code survived. It never says that the code is correct. */
   text: string;
+  /** Present if nothing broke, but that shows nothing: the faults missed, or the runs were too long to finish. */
+  untested?: true;
   /** A sentence, if it held against the opponent. */
   notTried?: string;
   marks: LineMark[];
@@ -45,18 +49,30 @@ export function* judgeInSteps(
   try {
     const program = loadProgram(sandbox, exercise, source);
     const searched = { ...program, sandbox: { reset: sandbox.reset, runTurn: rememberTurns(sandbox.runTurn) } };
+    const missed = new Set<RunPlan['decisions']>();
+    const play = (plan: RunPlan): ExerciseRun => {
+      const played = playExercise(searched, plan);
+      if (isMissed(exercise, played)) missed.add(played.plan.decisions);
+      return played;
+    };
     const { run, runs, survived, isCutShort } = yield* oppose<ExerciseRun>({
       scenes: Object.keys(exercise.scenes),
-      play: (plan) => playExercise(searched, plan),
+      play,
       attacks: (calm) => exercise.attacks(calm),
       followUps: (run, first) => exercise.followUps?.(run, first) ?? [],
     });
     const verdict = { ...verdictOfRun(exercise, run), runs };
     if (run.failure) return { verdict, run, program };
-    const text =
-      survived.length > 0 ? `It held through ${countFaults(exercise, survived)}.` : 'It held without faults.';
+    const hits = survived.filter((decisions) => !missed.has(decisions));
+    const result =
+      hits.length > 0
+        ? { text: `It held through ${countFaults(exercise, hits)}.` }
+        : {
+            text: 'Not tested. It held without faults, but no run with a fault could be judged.',
+            untested: true as const,
+          };
     const notTried = `${isCutShort ? 'We stopped early, because this code makes long runs. ' : ''}We didn’t try ${exercise.notTried}.`;
-    return { verdict: { ...verdict, text, notTried }, run, program };
+    return { verdict: { ...verdict, ...result, notTried }, run, program };
   } catch (error) {
     if (error instanceof ProgramError) return { verdict: verdictOfError(error) };
     throw error;
@@ -83,8 +99,16 @@ export function verdictOfRun(exercise: Exercise, run: SceneRun & JudgedRun): Exe
   const luck = plan.seed === defaultSeed ? undefined : 'The random numbers fall differently.';
   const setting = [scene.summary, luck, ...sentences].filter((sentence) => sentence !== undefined);
   if (!failure) {
-    const ending = isCutShort ? 'Nothing broke, but the run was too long to finish.' : 'It held in this run.';
-    return { verdict: 'holds', text: [...setting, ending].join(' '), marks, logs, runs: 1 };
+    const gap = isCutShort ? 'the run was too long to finish' : isMissed(exercise, run) && 'the fault hit no work';
+    const ending = gap ? `Not tested: nothing broke, but ${gap}.` : 'It held in this run.';
+    return {
+      verdict: 'holds',
+      ...(gap && { untested: true }),
+      text: [...setting, ending].join(' '),
+      marks,
+      logs,
+      runs: 1,
+    };
   }
   const { verdict, text, blame } = failure;
   const part = blame?.who === 'resource' ? 'store' : 'code';

@@ -3,7 +3,7 @@
 import { volatileFields, type ClaimInspection } from '../../../machines/program/design-protocol.ts';
 import { formatFirst, formatList } from '../../../text/sentence.ts';
 import { comparedTexts } from '../../sandbox/compared-texts.ts';
-import { mentionsOutsideClaims } from '../../sandbox/source-names.ts';
+import { isSetOnlyUnderIf, mentionsOutsideClaims } from '../../sandbox/source-names.ts';
 import { codeEffects } from '../code-effects.ts';
 import type { ClaimResult, DesignRun } from '../design.ts';
 import type { FieldHistory } from '../field-history.ts';
@@ -91,8 +91,10 @@ function isGuarded({ run, workloads }: InspectedRun, inspected: InspectedCase, f
   const isUnused =
     !isStore && value !== 'none' && !(name in volatileFields) && mentionsOutsideClaims(inspected.program, name) <= 1;
   if (isUnused) return false;
-  if (isAlarm) return workloads.some(hasWorked);
-  return !isEmpty && workloads.some((each) => each.who === who && each.turns.length > 0);
+  const hasOwnerRun = workloads.some((each) => each.who === who && each.turns.length > 0);
+  if (!isAlarm) return !isEmpty && hasOwnerRun;
+  // A claim may say that nobody calls the owner. But a check that never ran has found nothing.
+  return workloads.some(hasWorked) && (hasOwnerRun || !isSetOnlyUnderIf(inspected.program, name));
 }
 
 /** More than to start, and perhaps to begin a sleep. */

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sampled } from '../../../../e2e/suite/sampled.ts';
-import { knownDesigns } from '../fixtures/known-designs.ts';
+import { searchedDesigns } from '../fixtures/searched-designs.ts';
 import { searchOf } from '../fixtures/search-of.ts';
 
 async function verdictOf(source) {
@@ -14,7 +14,7 @@ async function verdictOf(source) {
 
 test('no verdict is false, and whole evidence gets one', { timeout: 1_800_000 }, async ({ annotate }) => {
   const judged = [];
-  for (const design of fc.sample(knownDesigns, sampled(1000, 40)))
+  for (const design of fc.sample(searchedDesigns, sampled(1000, 40)))
     judged.push({ ...design, verdict: await verdictOf(design.source) });
   const wrong = judged.filter(({ truth, verdict }) => verdict !== 'untested' && verdict !== truth);
   const whole = judged.filter(({ truth }) => truth !== 'nothingAtRisk');
