@@ -7,7 +7,7 @@ import { cueStrike, durationOf, freezesOf, messageStrikesOf, strikeWith } from '
 import { textOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import type { Exercise, SceneRun } from '../kit/exercise/exercise.ts';
-import { failure, polling, unfinished } from '../kit/exercise/failures.ts';
+import { failure, isStopped, polling, unfinished } from '../kit/exercise/failures.ts';
 import { admin, byAdmin, createRequest, setDataRequest } from '../kit/exercise/surroundings.ts';
 import { priceLanes } from './exercise-lanes.ts';
 
@@ -116,7 +116,8 @@ await refresh();`,
     const expected = isCalm
       ? prices
       : [{ atMs: Infinity, price: lastChange ? `$${lastChange.value}` : prices.at(-1)!.price }];
-    for (const { atMs, price } of expected) {
+    const endMs = isStopped(trace) ? trace.records.at(-1)!.atMs : Infinity;
+    for (const { atMs, price } of expected.filter((each) => Math.max(each.atMs, 500) + 1000 <= endMs)) {
       const latest = shown.findLast((show) => show.atMs <= Math.max(atMs, 500) + 1000);
       if (latest?.value.includes(price)) continue;
       const text = `Ana still shows ${latest?.value ?? 'nothing'}, but the price is ${price}.${failedRead(trace)}`;

@@ -16,7 +16,7 @@ import {
 } from '../../core/analysis/search/strikes.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { singly, type Exercise, type SceneRun } from '../kit/exercise/exercise.ts';
-import { failure, polling, unfinished } from '../kit/exercise/failures.ts';
+import { failure, isStopped, polling, unfinished } from '../kit/exercise/failures.ts';
 import { createRequest, preparedZnodes } from '../kit/exercise/surroundings.ts';
 import { entryLanes } from './exercise-lanes.ts';
 
@@ -120,7 +120,7 @@ export const registrationExercise: Exercise = {
     if (hasLeft(trace, 'ana')) {
       const create = actsOf(trace, 'submit').findLast(({ request }) => request.op.startsWith('create'));
       const atMs = lastFaultMs(run) + withinMs;
-      return isListed
+      return isListed && !isStopped(trace)
         ? { ...failure('broken', 'Her znode stays after she has died.', create, 'outlives her'), atMs }
         : undefined;
     }
@@ -133,15 +133,16 @@ export const registrationExercise: Exercise = {
   },
 };
 
-/** @returns when the last fault was over. */
+/** @returns when the last fault is over, even if the run was stopped before that. */
 function lastFaultMs({ trace, plan }: SceneRun): number {
-  const messagesMs = plan.decisions.map((decision) => {
+  const plannedMs = plan.decisions.map((decision) => {
+    if (decision.type === 'fault') return decision.fault.toMs ?? 0;
     if (!('message' in decision)) return 0;
     const { message } = decision;
     const sent = typeof message === 'number' ? trace.records[message] : namedMessages(trace).get(message);
     return (sent?.atMs ?? 0) + durationOf(decision);
   });
-  return Math.max(usual.starts.ana, faultRecordsOf(trace).at(-1)?.atMs ?? 0, ...messagesMs);
+  return Math.max(usual.starts.ana, faultRecordsOf(trace).at(-1)?.atMs ?? 0, ...plannedMs);
 }
 
 function absence({ trace }: SceneRun, isListed: boolean, dueMs: number): GoalFailure | undefined {
@@ -151,7 +152,8 @@ function absence({ trace }: SceneRun, isListed: boolean, dueMs: number): GoalFai
     const text = `Ana makes her znode at ${formatDuration(entry.createdMs)}, when her 30 s are up.`;
     return failure('broken', text, placeAt(trace, 'ana', entry.createdMs), 'too late');
   }
-  if (!entry || actsOf(trace, 'threw').length > 0) return unfinished(trace, 'ana', 'and clients don’t find her');
+  if (!entry || isStopped(trace) || actsOf(trace, 'threw').length > 0)
+    return unfinished(trace, 'ana', 'and clients don’t find her');
   const when = entry.deletedMs < Infinity ? ` at ${formatDuration(entry.deletedMs)}` : '';
   const text = `Her znode goes${when}. Ana is running, but nobody finds her.`;
   return { ...failure('broken', text, actsOf(trace, 'submit').at(-1), 'her last request'), atMs: entry.deletedMs };

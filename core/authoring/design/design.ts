@@ -16,13 +16,13 @@ export interface Design<Case extends CaseRun = DesignCase> extends Evidence {
 
 export interface Evidence {
   /** What the runs as written say nothing about, besides the findings. It fails only `check --strict`. */
-  untested: Untested[];
+  untested: EvidenceGap[];
   /** For each case in which a claim has held: which faults hit, who worked, and what put the claims at risk. */
   evidence: string[];
 }
 
 /** A search may yet test a claim, or reach a check. */
-export interface Untested extends DesignDiagnostic {
+export interface EvidenceGap extends DesignDiagnostic {
   of: 'fault' | 'claim' | 'check';
 }
 

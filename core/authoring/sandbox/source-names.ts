@@ -103,7 +103,9 @@ export function isSetOnlyUnderIf(program: Program, name: string): boolean {
   fullAncestor(program, (node, _, ancestors) => {
     const target = node.type === 'AssignmentExpression' ? node.left : node.type === 'UpdateExpression' && node.argument;
     if (!target || target.type !== 'MemberExpression' || propertyName(target) !== name) return;
-    isUnderIf.push(ancestors.some(({ type }) => type === 'IfStatement'));
+    isUnderIf.push(
+      ancestors.some((outer, depth) => outer.type === 'IfStatement' && outer.test !== ancestors[depth + 1]),
+    );
   });
   return isUnderIf.length > 0 && isUnderIf.every(Boolean);
 }

@@ -130,3 +130,35 @@ test.each([
   });
   expect((await callZootrope('check', page, '--strict')).exit).toBe(strictExit);
 });
+
+const missedPause = `${lastSeat}\nat('1h', () => fault.pause(bo, '5s'));`;
+
+test('a claim that was not tested gets no tick, and keeps its exit status and its JSON value', async () => {
+  const file = saved('missed.js', missedPause);
+  const { exit, stdout } = await callZootrope('run', file);
+  expect(exit).toBe(0);
+  expect(stdout).toMatch(/missed\.js:6: \? Not tested\..*\n.*missed\.js:7: \? Not tested\. The pause/);
+  expect(stdout).not.toMatch(/✓|Evidence/);
+  expect(JSON.parse((await callZootrope('run', file, '--json')).stdout)).toMatchObject({
+    expect: [true],
+    untested: [{ line: 6 }, { line: 7 }],
+    findings: [],
+  });
+  expect((await callZootrope('figure', file)).stderr).toContain('warning: Not tested. The pause');
+});
+
+test('an earlier “True.” under such a claim passes with a warning, until --write replaces it', async () => {
+  const page = saved('missed.md', `~~~js zootrope\n${missedPause}\n~~~\n\n> True. The seat is sold once.\n`);
+  expect(await callZootrope('check', page)).toMatchObject({
+    exit: 0,
+    stderr: expect.stringContaining('missed.md:11: ') as string,
+  });
+  expect((await callZootrope('check', page, '--strict')).exit).toBe(1);
+  await callZootrope('check', page, '--write', '--draw');
+  expect(readFileSync(page, 'utf8')).toContain('> Not tested. The seat is sold once.');
+  expect(readFileSync(join(folder, 'missed-1.zootrope.svg'), 'utf8')).toContain('Not tested');
+  expect(await callZootrope('check', page)).toMatchObject({
+    exit: 0,
+    stderr: expect.not.stringContaining('warning') as string,
+  });
+});

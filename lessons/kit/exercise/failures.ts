@@ -27,6 +27,12 @@ export function worstOf(
   return failing.find((one) => one.failure.verdict === 'broken') ?? failing[0];
 }
 
+/** A run that was too long to finish doesn't show how things end. */
+export function isStopped({ records }: Trace): boolean {
+  const end = records.at(-1);
+  return end?.kind === 'end' && end.why === 'stopped';
+}
+
 /** Says where somebody's code ended up. @param consequence follows a comma: `and never works`. */
 export function unfinished(trace: Trace, who: string, consequence: string): GoalFailure {
   const report = (what: string, place?: CodePlace, note?: string) =>

@@ -48,21 +48,20 @@ test.each(sampleOf(exercises, 4))('$id never fails its solution, nor passes it w
     whole.push(answerOf(exercise, run));
     for (let cuts = 0; cuts < 9; cuts++) cut.push(answerOf(exercise, cutShort(exercise, run, 0.01 + 0.99 * draw())));
   }
-  if (process.env.FIG)
-    console.log(
-      'FIG',
-      whole.length,
-      whole.filter((x) => x == 'unknown').length,
-      cut.length,
-      cut.filter((x) => x != 'unknown').length,
-    );
+  console.log(
+    'FIG',
+    whole.length,
+    whole.filter((x) => x == 'unknown').length,
+    cut.length,
+    cut.filter((x) => x != 'unknown').length,
+  );
   expect(whole).not.toContain('failed');
   expect(whole.filter((answer) => answer === 'held').length).toBeGreaterThan(whole.length / 2);
   expect(new Set(cut)).toEqual(new Set(['unknown']));
 
   const who = calm.people.at(-1)!;
   const early = { fromMs: 0, toMs: calm.scene.starts[who]! / 2 };
-  const late = { fromMs: calm.trace.records.at(-1)!.atMs, toMs: calm.trace.records.at(-1)!.atMs + 1000 };
+  const late = { fromMs: calm.trace.records.at(-1)!.atMs + 1, toMs: calm.trace.records.at(-1)!.atMs + 1000 };
   for (const period of [...(early.toMs > 0 ? [early] : []), ...(isOver(exercise) ? [late] : [])]) {
     const decisions = [strikeWith({ type: 'pause', process: who, first: 'news', ...period }).decision];
     expect(answerOf(exercise, playExercise(program, { ...calm.plan, decisions }))).toBe('unknown');

@@ -9,13 +9,13 @@ import type { ClaimResult, DesignRun } from '../design.ts';
 import type { FieldHistory } from '../field-history.ts';
 import { nameOf } from '../findings.ts';
 import type { InspectedCase } from '../inspect-case.ts';
-import type { Workload } from './workload.ts';
+import type { ParticipantWork } from './workload.ts';
 
 export interface InspectedRun {
   run: DesignRun;
   inspected: InspectedCase | undefined;
   history: FieldHistory;
-  workloads: readonly Workload[];
+  workloads: readonly ParticipantWork[];
 }
 
 /**
@@ -98,7 +98,7 @@ function isGuarded({ run, workloads }: InspectedRun, inspected: InspectedCase, f
 }
 
 /** More than to start, and perhaps to begin a sleep. */
-function hasWorked({ turns, sent, sessionSinceMs }: Workload): boolean {
+function hasWorked({ turns, sent, sessionSinceMs }: ParticipantWork): boolean {
   const changes = turns.flatMap(codeEffects).some((effect) => effect.type === 'turnEnded' && effect.changes.length > 0);
   return changes || sent.length > 0 || sessionSinceMs < Infinity || turns.some(({ event }) => event.type === 'worked');
 }

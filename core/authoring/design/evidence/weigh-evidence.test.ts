@@ -87,7 +87,10 @@ test.each([
     `${charge} at('2s', () => fault.kill(bank, { restartAfter: 9 })); at('3s', app, () => bank.take(1));`,
     'bank.charges === 1',
   ],
-  ["at(0, app, () => db.set('k', 1, { ttl: '9s' })); at('1s', () => fault.skew(db, '9s'));", "db.get('k') === null"],
+  [
+    "at(0, app, () => db.set('k', 1, { ttl: '9s' })); at('1s', () => fault.skew(db, '9s')); runUntil('2s');",
+    "db.get('k') === null",
+  ],
   [`${charge} at(0, bo, () => setInterval(() => db.incr('n'), 500)); runUntil('3s');`, 'bank.charges <= 1'],
 ])('%s proves %s, and gets no warning', async (work, isTrue) => {
   expect(await judged(work, `claim('It holds.', () => ${isTrue});`)).toMatchObject({

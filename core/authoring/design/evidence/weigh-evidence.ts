@@ -12,7 +12,7 @@ import type {
   DesignDiagnostic,
   DesignRun,
   Evidence,
-  Untested,
+  EvidenceGap,
 } from '../design.ts';
 import { fieldHistory } from '../field-history.ts';
 import { inCase, nameOf, untestedLines } from '../findings.ts';
@@ -57,12 +57,12 @@ export function weighEvidence(given: readonly CaseToWeigh[]): Evidence & { warni
     .map(({ line }): Miss => ({ line, message: 'The run never reaches this fault.', isReported: false }));
   // A fix may well remove what a fault is aimed at, so it is enough that the fault hits in one case.
   const missed = [...cases.flatMap(({ misses }) => misses), ...unreachedFaults].filter(
-    ({ line }) => !cases.some((each) => isTestedIn(each, line)),
+    (miss) => !cases.some((each) => isTestedIn(each, miss)),
   );
   const warnings = cases.flatMap((each) =>
     assess(each, cases, missed).map(({ line, message }) => ({ line, message: inCase(each, message) })),
   );
-  const untested: Untested[] = [
+  const untested: EvidenceGap[] = [
     ...distinct(missed, ({ line }) => String(line)).flatMap(({ line, message, isReported }) =>
       isReported ? [] : { line, message, of: 'fault' as const },
     ),
@@ -106,10 +106,9 @@ function isInLateStart(cases: readonly WeighedCase[], line: number): boolean {
   );
 }
 
-function isTestedIn({ run, faults, misses }: WeighedCase, line: number): boolean {
-  return (
-    !misses.some((miss) => miss.line === line) && [...faults, ...run.plan.starts].some((each) => each.line === line)
-  );
+function isTestedIn({ run, faults, misses }: WeighedCase, { line, isReported }: Miss): boolean {
+  const written = isReported ? [...faults, ...run.plan.starts] : faults;
+  return written.some((each) => each.line === line) && !misses.some((miss) => miss.line === line);
 }
 
 /** Annotates the claims of one case. @param missed what has missed in every case. @returns its warnings. */
@@ -157,7 +156,7 @@ function doubtOfRisk(cases: readonly WeighedCase[], { claim }: ClaimResult, risk
   return isAtRisk ? undefined : { isUntested: true, reason: `it is never at risk: ${listFacts(risk.facts)}` };
 }
 
-function untestedClaims(cases: readonly WeighedCase[]): Untested[] {
+function untestedClaims(cases: readonly WeighedCase[]): EvidenceGap[] {
   const all = cases.flatMap((each) =>
     each.run.claims.flatMap(({ claim, doubt }) => (doubt?.isUntested ? { each, claim, doubt } : [])),
   );

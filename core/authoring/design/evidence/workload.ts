@@ -6,28 +6,28 @@ import type { StepRecord, TraceRecord } from '../../../trace/record.ts';
 import { codeEffects, isCode } from '../code-effects.ts';
 
 /** In the times of the records. Both ends belong to it. */
-export interface Period {
+export interface RunPeriod {
   fromMs: number;
   toMs: number;
 }
 
-export interface Workload {
+export interface ParticipantWork {
   who: string;
   /** The steps in which its code did anything. */
   turns: StepRecord[];
   /** While it had a task or a timer that wasn't over. */
-  busy: Period[];
+  busy: RunPeriod[];
   /** Its messages to other participants, each for as long as it was on its way. */
-  sent: (Period & { to: string })[];
+  sent: (RunPeriod & { to: string })[];
   /** When it first used ZooKeeper. */
   sessionSinceMs: number;
   /** While its session had an ephemeral znode or a watch. */
-  stakes: Period[];
+  stakes: RunPeriod[];
 }
 
-export const overlaps = (a: Period, b: Period): boolean => a.fromMs <= b.toMs && b.fromMs <= a.toMs;
+export const overlaps = (a: RunPeriod, b: RunPeriod): boolean => a.fromMs <= b.toMs && b.fromMs <= a.toMs;
 
-export function workloadOf(records: readonly TraceRecord[], who: string): Workload {
+function workloadOf(records: readonly TraceRecord[], who: string): ParticipantWork {
   const steps = records.filter((record) => isCodeOf(record, who));
   const first = steps.find((step) => codeEffects(step).some((effect) => 'sessionMs' in effect));
   return {
@@ -41,11 +41,11 @@ export function workloadOf(records: readonly TraceRecord[], who: string): Worklo
 }
 
 /** Leaves out ZooKeeper and the narrator, which have no work of the author's. */
-export function workloadsOf(records: readonly TraceRecord[], ids: readonly string[]): Workload[] {
+export function workloadsOf(records: readonly TraceRecord[], ids: readonly string[]): ParticipantWork[] {
   return ids.filter((id) => id !== zookeeperId && id !== narrator).map((id) => workloadOf(records, id));
 }
 
-const since = (fromMs: number): Period => ({ fromMs, toMs: Infinity });
+const since = (fromMs: number): RunPeriod => ({ fromMs, toMs: Infinity });
 
 function isCodeOf(record: TraceRecord, who: string): record is StepRecord {
   return record.kind === 'step' && isCode(record.actor) && participantOf(record.actor) === who;
@@ -61,8 +61,8 @@ function isWork(step: StepRecord): boolean {
   );
 }
 
-function busyPeriods(records: readonly TraceRecord[], who: string): Period[] {
-  const periods: Period[] = [];
+function busyPeriods(records: readonly TraceRecord[], who: string): RunPeriod[] {
+  const periods: RunPeriod[] = [];
   const pending = new Set<string>();
   for (const record of records) {
     const wasBusy = pending.size > 0;
@@ -87,8 +87,8 @@ function trackPending(pending: Set<string>, step: StepRecord): void {
   }
 }
 
-function messagesOf(records: readonly TraceRecord[], who: string): Workload['sent'] {
-  const sent = new Map<number | null, Workload['sent'][number]>();
+function messagesOf(records: readonly TraceRecord[], who: string): ParticipantWork['sent'] {
+  const sent = new Map<number | null, ParticipantWork['sent'][number]>();
   for (const record of records) {
     if (record.kind === 'send' && isCode(record.actor) && participantOf(record.actor) === who)
       sent.set(record.seq, { ...since(record.atMs), to: participantOf(record.to) });
@@ -98,10 +98,10 @@ function messagesOf(records: readonly TraceRecord[], who: string): Workload['sen
   return [...sent.values()];
 }
 
-function znodePeriods(records: readonly TraceRecord[], steps: readonly StepRecord[]): Period[] {
+function znodePeriods(records: readonly TraceRecord[], steps: readonly StepRecord[]): RunPeriod[] {
   const sessions = new Set(steps.flatMap(({ event }) => (event.type === 'connected' ? event['sessionId'] : [])));
-  const periods: Period[] = [];
-  const open = new Map<string, Period>();
+  const periods: RunPeriod[] = [];
+  const open = new Map<string, RunPeriod>();
   for (const record of records) {
     if (record.kind !== 'znode') continue;
     if (record.change === 'created' && sessions.has(record.owner)) {

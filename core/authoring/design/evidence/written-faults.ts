@@ -14,7 +14,7 @@ import { codeEffects } from '../code-effects.ts';
 import { declaredFaults, faultsRequestedIn, type RequestedFault } from '../design-scenario.ts';
 import type { DesignRun } from '../design.ts';
 import { nameOf, skippedStarts } from '../findings.ts';
-import { overlaps, type Period, type Workload } from './workload.ts';
+import { overlaps, type RunPeriod, type ParticipantWork } from './workload.ts';
 
 /** A line of the design, however often it has run. */
 export interface WrittenFault {
@@ -29,7 +29,7 @@ export interface WrittenFault {
 
 interface RunWithWork {
   run: DesignRun;
-  workloads: readonly Workload[];
+  workloads: readonly ParticipantWork[];
 }
 
 const nouns: Record<ImmediateFault['kind'], string> = {
@@ -48,7 +48,7 @@ export const requestedFaults = ({ plan, records }: Pick<DesignRun, 'plan' | 'rec
   ...records.flatMap(faultsRequestedIn),
 ];
 
-export function writtenFaults(run: DesignRun, workloads: readonly Workload[]): WrittenFault[] {
+export function writtenFaults(run: DesignRun, workloads: readonly ParticipantWork[]): WrittenFault[] {
   const byLine = new Map<number, WrittenFault>();
   for (const requested of requestedFaults(run)) {
     const { fault, fromMs, line = 1 } = requested;
@@ -91,9 +91,10 @@ function whyMissed(source: RunWithWork, requested: RequestedFault): string | und
   return isHeld ? undefined : `no message passes between ${one} and ${other} while it lasts`;
 }
 
-const workloadOf = ({ workloads }: RunWithWork, who: string): Workload => workloads.find((each) => each.who === who)!;
+const workloadOf = ({ workloads }: RunWithWork, who: string): ParticipantWork =>
+  workloads.find((each) => each.who === who)!;
 
-const periodOf = (fromMs: number, forMs = Infinity): Period => ({ fromMs, toMs: fromMs + forMs });
+const periodOf = (fromMs: number, forMs = Infinity): RunPeriod => ({ fromMs, toMs: fromMs + forMs });
 
 /** A real run moves a fault to the step that it is aimed at. */
 function beginningOf({ real, records }: DesignRun, { fault, fromMs }: RequestedFault): number {
@@ -108,7 +109,7 @@ function periodOfMessage(
   { records }: DesignRun,
   fault: Extract<ImmediateFault, { nth: number }>,
   fromMs: number,
-): Period {
+): RunPeriod {
   const sends = records.filter(
     (record) =>
       record.kind === 'send' &&
@@ -119,19 +120,19 @@ function periodOfMessage(
   return periodOf(sends[fault.nth - 1]?.atMs ?? records.at(-1)!.atMs + latencyMs, latencyMs);
 }
 
-function isWorking({ turns, busy }: Workload, period: Period): boolean {
+function isWorking({ turns, busy }: ParticipantWork, period: RunPeriod): boolean {
   return turns.some(({ atMs }) => overlaps(periodOf(atMs, 0), period)) || busy.some((each) => overlaps(each, period));
 }
 
 /** Code that runs later may find that its session has expired. */
-function needsSession({ real, records }: DesignRun, client: Workload, period: Period): boolean {
+function needsSession({ real, records }: DesignRun, client: ParticipantWork, period: RunPeriod): boolean {
   if (client.sessionSinceMs > period.toMs) return false;
   const isUnobserved = real !== undefined && records.every(({ kind }) => kind !== 'znode');
   const isAtStake = client.stakes.some((stake) => overlaps(stake, period));
   return isUnobserved || isAtStake || isWorking(client, periodOf(period.fromMs));
 }
 
-function whyIdle(source: RunWithWork, { kind, who }: ImmediateFault, period: Period): string | undefined {
+function whyIdle(source: RunWithWork, { kind, who }: ImmediateFault, period: RunPeriod): string | undefined {
   const { run, workloads } = source;
   const own = workloadOf(source, who);
   const isCalled = workloads.some(({ sent }) => sent.some((each) => each.to === who && overlaps(each, period)));
@@ -154,7 +155,7 @@ function hasVolatileState(turns: readonly StepRecord[]): boolean {
 }
 
 /** A TTL that is set later is as long on the wrong clock as on the right one. */
-function noticesSkew({ turns }: Workload, fromMs: number): boolean {
+function noticesSkew({ turns }: ParticipantWork, fromMs: number): boolean {
   return turns.some((step) =>
     codeEffects(step).some((effect) => {
       if (effect.type === 'turnEnded') return effect.hasReadClock && step.atMs >= fromMs;

@@ -3,7 +3,7 @@
 import type { Comparison } from '../../../analysis/check/comparison.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import type { Design, DesignDiagnostic, DesignFinding, Untested } from '../design.ts';
+import type { Design, DesignDiagnostic, DesignFinding, EvidenceGap } from '../design.ts';
 import { toWeigh, weighEvidence } from '../evidence/weigh-evidence.ts';
 import { falseClaim, findingsOf, inCase, nameOf, warningsOf } from '../findings.ts';
 import { compareCase, joinComparisons } from './compare-cases.ts';
@@ -58,7 +58,7 @@ function realFindings(each: RealCase, line: number): DesignFinding[] {
   return findings.map((finding) => ({ ...finding, message: inCase(each, finding.message) }));
 }
 
-function unexplainedWaits(each: RealCase): Untested[] {
+function unexplainedWaits(each: RealCase): EvidenceGap[] {
   return each.unexplained.map(({ who, line }) => {
     const message = `${nameOf(each.plan, who)} still waits at the end. That may be a hang, but the run couldn’t observe the znodes.`;
     return { line, message: inCase(each, message), of: 'check' };
