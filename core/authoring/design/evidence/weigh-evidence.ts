@@ -180,7 +180,7 @@ function describeEvidence(each: WeighedCase): string[] {
       ? `until runUntil ends the run at ${formatDuration(run.endMs)}`
       : `until ${formatDuration(Math.round(lastMs))}`;
   const sentences = [
-    hits.length === 0 ? 'there is no fault' : `${formatList(hits)} hit${hits.length === 1 ? 's' : ''}`,
+    hits.length === 0 ? 'no fault is injected' : `${formatList(hits)} hit${hits.length === 1 ? 's' : ''}`,
     workers.length === 0
       ? ''
       : `${listFacts(workers.map(({ who }) => nameOf(run.plan, who)))} work${workers.length === 1 ? 's' : ''} ${until}`,
