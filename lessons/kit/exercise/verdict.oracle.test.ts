@@ -48,13 +48,6 @@ test.each(sampleOf(exercises, 4))('$id never fails its solution, nor passes it w
     whole.push(answerOf(exercise, run));
     for (let cuts = 0; cuts < 9; cuts++) cut.push(answerOf(exercise, cutShort(exercise, run, 0.01 + 0.99 * draw())));
   }
-  console.log(
-    'FIG',
-    whole.length,
-    whole.filter((x) => x == 'unknown').length,
-    cut.length,
-    cut.filter((x) => x != 'unknown').length,
-  );
   expect(whole).not.toContain('failed');
   expect(whole.filter((answer) => answer === 'held').length).toBeGreaterThan(whole.length / 2);
   expect(new Set(cut)).toEqual(new Set(['unknown']));
