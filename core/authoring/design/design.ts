@@ -15,7 +15,7 @@ export interface Design<Case extends CaseRun = DesignCase> extends Evidence {
 }
 
 export interface Evidence {
-  /** What the runs as written say nothing about, besides the findings. It fails only `check --strict`. */
+  /** What the runs as written say nothing about, besides the findings. It changes no exit status. */
   untested: EvidenceGap[];
   /** For each case in which a claim has held: which faults hit, who worked, and what put the claims at risk. */
   evidence: string[];

@@ -53,7 +53,7 @@ export function sequenceOfText(played: TextRun, notes: AuthorsWords['notes'] = p
 function doubtAbout(played: TextRun): string | undefined {
   if (played.run!.trace.header.ownCode) {
     const { status, why } = verdictOfCalls(played);
-    return status === 'unknown' ? why : undefined;
+    return status === 'unknown' || (status === 'holds' && coverageOf(played).untested.length > 0) ? why : undefined;
   }
   const coverage = coverageOf(played);
   const { is, says } = headlineOf(played, coverage)!;

@@ -18,7 +18,12 @@ interface FigureLines {
 
 export function lessonCoverage(model: Model, choices: Choices, trace: Trace, lines: FigureLines): Coverage {
   const missed = lines.faults === undefined ? [] : missedDecisions(model, choices, trace);
-  const untested = missed.map((says): Untested => ({ line: lines.faults!, code: 'fault-hits-nothing', says }));
+  const untested = missed.map((says): Untested => ({
+    line: lines.faults!,
+    code: 'fault-hits-nothing',
+    says,
+    wasOverlooked: true,
+  }));
   const isUndone = lines.expectsNoHarm && isLesson(model) && model.story.work(trace).verdict !== 'holds';
   const undone = 'The lesson’s work isn’t done in this run, so the absence of harm says little.';
   const caveats = isUndone ? lines.clear.map((line): LineWarning => ({ line, code: 'not-at-risk', says: undone })) : [];

@@ -3,7 +3,7 @@ import type { DesignSearchOptions } from '../../authoring/design/search/search-d
 import type { SearchSlice } from '../design/design-report.ts';
 import { searchInThread } from '../design/run-in-thread.ts';
 import { checkDesign } from '../docs/check-design.ts';
-import { located, oneLine, printDesignWarnings } from '../docs/design-verdict.ts';
+import { located, oneLine, printDesignDoubts } from '../docs/design-verdict.ts';
 import { markOf, type TextLocation } from '../docs/report.ts';
 import { writeErr, writeTo } from '../wire/terminal.ts';
 import { readFormat } from './figure-format.ts';
@@ -12,6 +12,11 @@ import { isStandardOutput, saveText } from './out-file.ts';
 import { renderSequence } from './render-sequence.ts';
 import { untilStopped } from './search-progress.ts';
 import { sequenceLines } from './sequence-lines.ts';
+
+interface Searched extends SearchSlice {
+  /** The design's own faults and starts that have no effect. */
+  writtenGaps: string[];
+}
 
 /** `zootrope break DESIGN.js` */
 export async function breakDesign(source: string, place: TextLocation, options: Options): Promise<number> {
@@ -40,15 +45,18 @@ async function searchSource(
   source: string,
   place: TextLocation,
   options: DesignSearchOptions,
-): Promise<SearchSlice | { mistake: DesignDiagnostic }> {
-  const { mistake, warnings, findings } = checkDesign(source);
+): Promise<Searched | { mistake: DesignDiagnostic }> {
+  const { mistake, warnings, findings, untested } = checkDesign(source);
   if (mistake) return { mistake };
-  printDesignWarnings({ warnings: [...warnings, ...findings.filter(({ kind }) => kind === 'untested')] }, place);
+  const unused = findings.filter(({ kind }) => kind === 'untested');
+  // The search says for itself which claims it has put at risk, and which lines it has reached.
+  const missed = untested.filter(({ of }) => of === 'fault');
+  printDesignDoubts({ warnings: [...warnings, ...unused], untested: missed }, place);
   const slices = searchInThread(options);
   let last = await untilStopped(slices, { best: () => undefined });
   // Without a summary it has found something, which Ctrl-C must not lose.
   while (!('mistake' in last) && !last.hasEnded && last.summary.length === 0) last = slices.next().value;
-  return last;
+  return { ...last, writtenGaps: [...unused, ...missed].map(({ line, message }) => `Line ${line}: ${message}`) };
 }
 
 const asCode = (lines: readonly string[] = []): string[] => lines.map((line) => `  ${line}`);
@@ -74,7 +82,7 @@ function summaryLines({ summary, hasEnded, isCutShort }: SearchSlice): string[] 
 }
 
 /** The first four fields are those of a text. */
-function searchAsJson(search: SearchSlice) {
+function searchAsJson(search: Searched) {
   const { found, hasEnded, runs, unjudged, isCutShort, summary } = search;
   return {
     harm: found?.message ?? null,
@@ -83,7 +91,7 @@ function searchAsJson(search: SearchSlice) {
     isDone: hasEnded && !isCutShort,
     line: found?.line,
     unjudged,
-    untested: summary.filter(({ isGap }) => isGap).map(({ text }) => text),
+    untested: [...search.writtenGaps, ...summary.flatMap(({ isGap, text }) => (isGap ? text : []))],
     notes: found?.notes,
     says: found?.heading ?? summaryLines(search).join('\n'),
   };

@@ -191,7 +191,7 @@ test.each([
   const text = `lesson: two-holders/corrected\ndo: ${fault}\nexpect no harm`;
   const page = saved('lesson.md', `${fence(text)}\n> True. No harm done. Ana’s late write is refused.\n`);
   expect(await check(page)).toMatchObject({ exit: 0, stdout: expect.stringMatching(`${reason}.\n.*: 1 not tested`) });
-  expect((await check(page, '--strict', '--write')).exit).toBe(1);
+  expect((await check(page, '--strict', '--write')).exit).toBe(0);
   expect(readFileSync(page, 'utf8')).toContain(`> Not tested. The fault`);
 });
 

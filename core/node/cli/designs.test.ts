@@ -153,7 +153,7 @@ test('an earlier “True.” under such a claim passes with a warning, until --w
     exit: 0,
     stderr: expect.stringContaining('missed.md:11: ') as string,
   });
-  expect((await callZootrope('check', page, '--strict')).exit).toBe(1);
+  expect((await callZootrope('check', page, '--strict')).exit).toBe(0);
   await callZootrope('check', page, '--write', '--draw');
   expect(readFileSync(page, 'utf8')).toContain('> Not tested. The seat is sold once.');
   expect(readFileSync(join(folder, 'missed-1.zootrope.svg'), 'utf8')).toContain('Not tested');

@@ -241,8 +241,8 @@ Given a trace from "zootrope run --out", simulated or real, says what happened a
 claims. It also replays the trace: given the same input, the machines must do the same again.
 
   --seeds N            how many runs, each with a different seed (default 20)
-  --strict             also exits with 1 if something was not tested, or a written verdict has a
-                       false time or count
+  --strict             also exits with 1 if a text's fault missed, a figure couldn't be judged,
+                       or a written verdict has a false time or count
   --write              writes the verdict under each fence, for readers who see the page without
                        figures. From then on, "check" also exits with 1 if one no longer holds, and
                        warns if only its details differ

@@ -281,11 +281,11 @@ function report(
     if (skipped) writeOut(`${file}:${line}: ? Not tested. ${skipped}\n`);
     if (isOld) writeOut(`${file}:${outdated.outdated}: ${outOfDate}\n`);
   }
-  const isUntested = proof.untested.length > 0 || skipped !== undefined;
+  const failsStrict = proof.untested.some(({ wasOverlooked }) => !wasOverlooked) || skipped !== undefined;
   return {
-    isUntested,
+    isUntested: proof.untested.length > 0 || skipped !== undefined,
     expectsNothing: proof.played.judged?.length === 0,
-    status: Math.max(isOld || (strict && isUntested) ? 1 : 0, exitStatus(proof)),
+    status: Math.max(isOld || (strict && failsStrict) ? 1 : 0, exitStatus(proof)),
     summary: { file, line, ...jsonReport(proof, text, line, warnings), ...outdated, ...(skipped && { skipped }) },
   };
 }
@@ -310,10 +310,10 @@ function reportDesign(checked: PageDesign, { json, write, strict }: Options) {
     for (const found of verdictLines(design, place, process.stdout.isTTY)) writeOut(`${found}\n`);
     if (outdated) writeOut(`${file}:${outdated}: ${outOfDate}\n`);
   }
-  const isUntested = untestedIn(design).length > 0;
+  const failsStrict = untestedIn({ ...design, untested: [] }).length > 0;
   return {
-    isUntested,
-    status: Math.max(outdated || (strict && isUntested) ? 1 : 0, designStatus(design)),
+    isUntested: untestedIn(design).length > 0,
+    status: Math.max(outdated || (strict && failsStrict) ? 1 : 0, designStatus(design)),
     summary: { file, line, ...designJson(design, line), outdated },
   };
 }

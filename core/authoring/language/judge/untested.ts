@@ -39,7 +39,7 @@ export interface Untested {
   code: 'fault-hits-nothing' | 'fault-never-comes' | 'cut-short' | 'nothing-to-judge' | 'interrupted' | 'unobserved';
   /** The reason, as a sentence. */
   says: string;
-  /** Up to 0.7.0 this went unnoticed, so a page may have the answer that is literally true under its fence. */
+  /** Up to 0.7.0 this went unnoticed. The answer is literally true, so it changes no status, and a page may have it written. */
   wasOverlooked?: boolean;
 }
 
@@ -73,7 +73,7 @@ export function coverageOf(played: JudgedScript): Coverage {
   if (script.expects.length === 0) open.push(...gapsOfRun(played, run, setup));
   const stands = (claim: Assertion, judgement: Judgement) =>
     standsWithoutFault(claim, judgement) ||
-    missed.every((fault) => !judgement.holds && isOver(claim, fault, run, setup));
+    missed.every((fault) => !judgement.holds && (fault.wasOverlooked || isOver(claim, fault, run, setup)));
   const undecided = script.expects
     .filter(({ line, claim }, at) => open.some((untested) => untested.line === line) || !stands(claim, judged[at]!))
     .map(({ line }) => line);

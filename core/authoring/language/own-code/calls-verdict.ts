@@ -23,7 +23,7 @@ export const countsCharges = ({ claim }: Expectation): boolean =>
   ('least' in claim || claim.how === 'never') &&
   ('counter' in claim ? claim.counter.id : claim.event.does) === 'charge';
 
-/** It holds only if every line was tested. Any expectation permits failed calls, but only a count of charges permits wrong ones. */
+/** A line that wasn't tested makes it unknown, or adds a remark. Any expectation permits failed calls, but only a count of charges permits wrong ones. */
 export function verdictOfCalls(played: TextRun): CallsVerdict {
   const { script, run, setup, judged } = played as Required<TextRun>;
   const spoiled = whySpoiled(run.trace);
@@ -36,10 +36,12 @@ export function verdictOfCalls(played: TextRun): CallsVerdict {
   const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}`;
   if (failure !== undefined)
     return { status: 'broken', why: failure + (played.cut ? `${unfinished}, so the run was stopped.` : '') };
-  if (untested[0]) return untestedVerdict(untested[0].says + (played.cut ? `${unfinished}.` : ''));
+  const gap = untested.find(({ wasOverlooked }) => !wasOverlooked);
+  if (gap) return untestedVerdict(gap.says + (played.cut ? `${unfinished}.` : ''));
   const findings = judged.length > 0 ? judged.map(({ says }) => says) : [allClear(played)];
   const remarks = [describeExcess(script, run, setup), fetchTimeoutIn(played), caveatOf(played)].filter(Boolean);
-  return { status: 'holds', why: [...new Set(findings), ...remarks].join(' ') };
+  const gaps = untested.map(({ says }) => `Not everything is tested. ${says}`);
+  return { status: 'holds', why: [...new Set(findings), ...remarks, ...gaps].join(' ') };
 }
 
 /** Such a call doesn't hang, but few people mean to wait that long. */
