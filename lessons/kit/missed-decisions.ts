@@ -45,7 +45,7 @@ export function missedDecisions(
 
 /** A sentence cuts its target off from ZooKeeper, which a service may not use at all. */
 function whyUnconnected(fault: Fault, trace: Trace): string | undefined {
-  if (fault.type !== 'partition' && fault.type !== 'cut') return undefined;
+  if (fault.type !== 'partition' && fault.type !== 'disconnect') return undefined;
   const [who = '', other] = partiesOf(fault);
   const links = recordsOfKind(trace, 'send').map(({ actor, to }) => [participantOf(actor), participantOf(to)]);
   const peers = links.flatMap((ends) => (ends.includes(who) ? ends.filter((end) => end !== who) : []));
@@ -53,7 +53,7 @@ function whyUnconnected(fault: Fault, trace: Trace): string | undefined {
   if (other !== undefined && !isServer(other))
     return peers.includes(other) ? undefined : `${who} and ${other} exchange no messages`;
   if (peers.some(isServer)) return undefined;
-  if (fault.type === 'cut') return `${who} doesn’t use ZooKeeper`;
+  if (fault.type === 'disconnect') return `${who} doesn’t use ZooKeeper`;
   const instead = formatDecision({ type: 'fault', fault: { ...fault, between: [who, peers[0]!] } });
   return `${who} doesn’t use ZooKeeper. To cut it off from ${peers[0]}, write ${instead}`;
 }

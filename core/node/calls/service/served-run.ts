@@ -105,17 +105,13 @@ export class ServedRun {
     return this.#open.size > 0 ? Math.floor(this.#nowMs) : undefined;
   }
 
-  /** Whether the latest request is still open, and its reply was lost or has not begun. */
-  get #isCallerWaiting(): boolean {
-    const latest = this.#open.get(this.#latestRequest);
-    return latest !== undefined && (latest.isLost === true || latest.request.answer.status === undefined);
-  }
-
   /** @returns a sentence if the code may not have finished, so that a verdict now doesn't cover all that it does. */
   whyUnfinished(isClosed: boolean): string | undefined {
-    if (this.#isCallerWaiting) return callerStillWaits;
-    const isWaiting = [...this.#open.values()].some(({ isLost, request }) => !(isLost && request.reset));
-    if (isWaiting) return 'A request still had no answer, so what your code does next is not tested.';
+    // A caller whose connection was reset has its answer.
+    const waiting = new Map([...this.#open].filter(([, { isLost, request }]) => !(isLost && request.reset)));
+    const latest = waiting.get(this.#latestRequest);
+    if (latest && (latest.isLost || latest.request.answer.status === undefined)) return callerStillWaits;
+    if (waiting.size > 0) return 'A request still had no answer, so what your code does next is not tested.';
     return !isClosed && this.#calls.some(({ hasSucceeded }) => !hasSucceeded)
       ? 'A call has had no success, so a retry that is still to come is not tested.'
       : undefined;
