@@ -32,8 +32,8 @@ export function headTags(page: Head, site = process.env['SITE_URL']): Markup {
     'og:description': description,
     ...(site && { 'og:url': own }),
     'og:image': address(`${picture}.png`),
-    'og:image:width': String(previewSize.width * previewScale(site)),
-    'og:image:height': String(previewSize.height * previewScale(site)),
+    'og:image:width': String(previewSize.width * previewScale(picture, site)),
+    'og:image:height': String(previewSize.height * previewScale(picture, site)),
     'og:image:alt': heading,
   };
   // Twitter reads everything but its card from the Open Graph tags.
@@ -44,9 +44,12 @@ export function headTags(page: Head, site = process.env['SITE_URL']): Markup {
     ${site && markup`<link rel="canonical" href="${own}">`}`;
 }
 
+/** The pictures that a page also shows to readers without JavaScript. */
+const shownInPage = /^locks$|-map$/;
+
 /** Few crawlers fetch a picture by a relative URL, so a build without the site's URL, such as the package's, has small ones. */
-export function previewScale(site = process.env['SITE_URL']): number {
-  return site ? 1 : 0.5;
+export function previewScale(picture: string, site = process.env['SITE_URL']): number {
+  return site || shownInPage.test(picture) ? 1 : 0.5;
 }
 
 const previewSize = { width: 1200, height: 630 };

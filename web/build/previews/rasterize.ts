@@ -8,10 +8,10 @@ import { previewScale } from './link-previews.ts';
 
 let started: Promise<Uint8Array[]> | undefined;
 
-/** @returns the SVG of a link preview as PNG, in the site's own fonts. @param root the repository. */
-export async function rasterize(root: string, svg: string): Promise<Uint8Array> {
+/** @returns the SVG of a link preview as PNG, in the site's own fonts. @param root the repository. @param name without `.png`. */
+export async function rasterize(root: string, name: string, svg: string): Promise<Uint8Array> {
   const fontBuffers = await (started ??= start(root));
-  const scale = previewScale();
+  const scale = previewScale(name);
   return cached(['picture', svg, scale, ...fontBuffers.map(hashOf)], undefined, () =>
     indexedPng(new Resvg(svg, { font: { fontBuffers }, fitTo: { mode: 'zoom', value: scale } }).render()),
   );

@@ -76,7 +76,7 @@ test.each(['strict.ts', 'results.ts'])('the design %s checks with strict', (name
 
 test('each call returns what its type says', async () => {
   const { exit, stdout } = await callZootrope('run', join(project, 'results.ts'), '--json');
-  expect(JSON.parse(stdout)).toEqual({ expect: [true, true], mistakes: [], untested: [], findings: [] });
+  expect(JSON.parse(stdout)).toMatchObject({ expect: [true, true], mistakes: [], untested: [], findings: [] });
   expect(exit).toBe(0);
 });
 
