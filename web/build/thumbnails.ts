@@ -2,7 +2,7 @@
 import { painterOf } from '../../core/pictures/drawings/painters.ts';
 import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
 import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
-import { svgContent } from '../../core/pictures/frame/figure/svg.ts';
+import { svgContent } from '../../core/pictures/frame/figure/timeline-svg.ts';
 import { pacingOf } from '../../core/pictures/frame/stage/pacing.ts';
 import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
 import { captionRoom, type StageSize } from '../../core/pictures/frame/stage/plan.ts';

@@ -1,5 +1,5 @@
 import { extraHeight, notesHeight } from '../../core/pictures/frame/figure/plan-notes.ts';
-import { svgContent } from '../../core/pictures/frame/figure/svg.ts';
+import { svgContent } from '../../core/pictures/frame/figure/timeline-svg.ts';
 import { make } from '../../core/embedding/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import type { Figure } from '../../core/pictures/frame/figure/figure.ts';

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
-import { type PageDrawing, timelineDrawing } from '../../pictures/frame/figure/in-page.ts';
+import { timelineDrawing } from '../../pictures/frame/figure/timeline-drawing.ts';
+import type { PageDrawing } from '../../pictures/frame/figure/in-page.ts';
 import { touch } from '../../pictures/frame/figure/shape.ts';
-import { textBox } from '../../pictures/frame/figure/sheet.ts';
+import { textBox } from '../../pictures/frame/figure/canvas.ts';
 import { markOf } from '../../pictures/frame/stage/pen.ts';
 import { stageDrawing } from '../../pictures/views/stage.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { svgOf } from '../../pictures/frame/figure/svg.ts';
+import { svgOf } from '../../pictures/frame/figure/timeline-svg.ts';
 import { describeStage } from '../../pictures/frame/stage/describe.ts';
 import { transcriptOf } from '../../pictures/frame/stage/transcript.ts';
 import { mermaidSequence } from '../../pictures/frame/sequence/mermaid-sequence.ts';

@@ -4,13 +4,8 @@ import { askedDesignTime, askedTime } from '../../embedding/fence/read-at.ts';
 import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
 import { machineAlone, readView, type ViewRequest } from '../../embedding/fence/view-request.ts';
 import { machineTitle } from '../../pictures/frame/chart/words.ts';
-import {
-  type DrawingSize,
-  type InPageOptions,
-  svgFile,
-  svgInPage,
-  timelineDrawing,
-} from '../../pictures/frame/figure/in-page.ts';
+import { timelineDrawing } from '../../pictures/frame/figure/timeline-drawing.ts';
+import { type DrawingSize, type InPageOptions, svgFile, svgInPage } from '../../pictures/frame/figure/in-page.ts';
 import type { Element } from '../../pictures/frame/figure/svg.ts';
 import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
 import { formatList } from '../../text/sentence.ts';

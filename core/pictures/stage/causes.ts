@@ -5,7 +5,7 @@ import { sessionsOf } from '../../analysis/facts/sessions.ts';
 import type { CauseIndex, CauseNode, NarratedFault } from '../frame/narration/why.ts';
 import { wordsFor } from '../frame/reading/words.ts';
 import type { StageStep } from '../frame/stage/stage.ts';
-import { firedTimer } from '../frame/views/timers.ts';
+import { firedTimer } from '../frame/views/fired-timer.ts';
 import { isServer } from '../../simulator/scenario/faults.ts';
 import { operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';

@@ -1,7 +1,7 @@
 import type { Step } from '../../analysis/facts/steps.ts';
 import { mostNamed } from '../frame/stage/has-chart.ts';
 import type { MachineMove, Stage, StageMachine } from '../frame/stage/stage.ts';
-import { firedTimer } from '../frame/views/timers.ts';
+import { firedTimer } from '../frame/views/fired-timer.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';

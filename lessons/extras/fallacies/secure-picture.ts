@@ -2,7 +2,7 @@
 
 import { range } from '../../../core/collections/range.ts';
 import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
-import type { Point } from '../../../core/pictures/frame/figure/sheet.ts';
+import type { Point } from '../../../core/pictures/frame/figure/canvas.ts';
 import { type FallacyRun, notesOf, znodeData } from './run.ts';
 import { folderPath, latencyMs, price, pricePath, sales } from './secure.ts';
 import { centreOf, type FallacySheet, rightOf } from './sheet.ts';

@@ -1,7 +1,7 @@
 /** What the fallacies' pictures share. */
 
 import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
-import type { Point } from '../../../core/pictures/frame/figure/sheet.ts';
+import type { Point } from '../../../core/pictures/frame/figure/canvas.ts';
 import { distanceBetween, mix, Pen } from '../../../core/pictures/frame/stage/pen.ts';
 
 /** The usual sizes, on a desktop and on a phone. */

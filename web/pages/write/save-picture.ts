@@ -1,5 +1,6 @@
 import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
-import { svgFile, timelineDrawing } from '../../../core/pictures/frame/figure/in-page.ts';
+import { timelineDrawing } from '../../../core/pictures/frame/figure/timeline-drawing.ts';
+import { svgFile } from '../../../core/pictures/frame/figure/in-page.ts';
 import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
 import { download, fileNameOf } from '../../views/share/download.ts';
 

@@ -1,7 +1,7 @@
 /** The layers of a cascade: a column each, through which the tries fan out. A branch is dotted until a call takes it. */
 import { range } from '../../../collections/range.ts';
 import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { drawPlate } from '../../frame/stage/draw-card.ts';
 import { courseThrough } from '../../frame/stage/draw-flights.ts';
 import { drawStrand } from '../../frame/stage/draw-wires.ts';

@@ -1,6 +1,6 @@
 /** The two ends of a cascade: a mark for each question, and the service's load and pile of calls. */
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { queueWords } from '../../frame/stage/call-words.ts';
 import { gridOf } from '../../frame/stage/dot-grids.ts';
 import { drawHeading, drawPlate } from '../../frame/stage/draw-card.ts';

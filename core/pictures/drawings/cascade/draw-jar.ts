@@ -1,5 +1,5 @@
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { middleOf, type Scene } from '../../frame/stage/scene.ts';
 import { recentChanges, type Track, valueAt } from '../../frame/stage/track.ts';
 

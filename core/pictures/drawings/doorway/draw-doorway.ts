@@ -1,6 +1,6 @@
 /** The wall: what its limit counts, and the line that waits at it. */
 import type { Box } from '../../frame/figure/shape.ts';
-import { cross, type Point } from '../../frame/figure/sheet.ts';
+import { cross, type Point } from '../../frame/figure/canvas.ts';
 import { drawCaption } from '../../frame/stage/draw-caption.ts';
 import { polar } from '../../frame/stage/pen.ts';
 import { baseline, centreOf, frameOf, inset, middleOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';

@@ -1,5 +1,5 @@
 /** The ways through and around a doorway, and the messages on them. */
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { courseThrough, drawDot } from '../../frame/stage/draw-flights.ts';
 import { drawStrand } from '../../frame/stage/draw-wires.ts';
 import { arrowhead, baseline, centreOf, frameOf, middleOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';

@@ -1,6 +1,6 @@
 /** The crowd in front of a doorway: a seat for each member, above a tally of them all. */
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { divide, stack } from '../../frame/stage/divide.ts';
 import { drawCaption } from '../../frame/stage/draw-caption.ts';
 import { drawHeading, drawPlate } from '../../frame/stage/draw-card.ts';

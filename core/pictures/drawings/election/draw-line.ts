@@ -1,6 +1,6 @@
 /** ZooKeeper's box: a ticket for each candidate's znode, or two copies of the line if its servers are cut apart. */
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { stack } from '../../frame/stage/divide.ts';
 import { drawCrown } from '../../frame/stage/draw-lock.ts';
 import { drawBreak } from '../../frame/stage/draw-wires.ts';

@@ -1,6 +1,6 @@
 /** A receiver's price, a chart of its recent prices, and the highest token that it has seen. */
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { markOf } from '../../frame/stage/pen.ts';
 import { centreOf, clamp, drawTag, frameOf, inset, middleOf, type Scene } from '../../frame/stage/scene.ts';
 import type { PanelBox } from '../../frame/stage/stage.ts';

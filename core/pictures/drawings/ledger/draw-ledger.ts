@@ -1,5 +1,5 @@
 import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import { cross, type Point, type TextAnchor } from '../../frame/figure/sheet.ts';
+import { cross, type Point, type TextAnchor } from '../../frame/figure/canvas.ts';
 import { drawPlate } from '../../frame/stage/draw-card.ts';
 import { drawBook, drawShelfHeading } from '../../frame/stage/parts/shelf.ts';
 import { drawKeyShape } from '../../frame/stage/parts/thing.ts';

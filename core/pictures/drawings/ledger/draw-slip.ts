@@ -1,6 +1,6 @@
 /** What a box has made of one request: an icon, a few words, and a note. */
 import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { drawShelfEntry } from '../../frame/stage/parts/shelf.ts';
 import { drawKeyShape } from '../../frame/stage/parts/thing.ts';
 import { seconds } from '../../frame/stage/pen.ts';

@@ -1,7 +1,7 @@
 /** Each request to the cluster is a ballot between the two rows. The holder's row shows what it waits for them. */
 import { counted } from '../../../text/count.ts';
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { drawCard } from '../../frame/stage/draw-card.ts';
 import { drawPanel } from '../../frame/stage/draw-panel.ts';
 import { polar } from '../../frame/stage/pen.ts';

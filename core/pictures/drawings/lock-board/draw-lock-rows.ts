@@ -2,7 +2,7 @@
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import { cross, hatch, type Point } from '../../frame/figure/sheet.ts';
+import { cross, hatch, type Point } from '../../frame/figure/canvas.ts';
 import { drawPadlock } from '../../frame/stage/draw-lock.ts';
 import { timeLeftMs } from '../../frame/stage/parts/countdown.ts';
 import { drawPaper } from '../../frame/stage/parts/page.ts';

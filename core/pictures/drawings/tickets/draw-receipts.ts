@@ -1,5 +1,5 @@
 import { textWidth } from '../../frame/figure/shape.ts';
-import { cross, type Point } from '../../frame/figure/sheet.ts';
+import { cross, type Point } from '../../frame/figure/canvas.ts';
 import { routeOf } from '../../frame/stage/routes.ts';
 import {
   arrowhead,

@@ -1,5 +1,5 @@
 import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { drawPadlock } from '../../frame/stage/draw-lock.ts';
 import { drawSession } from '../../frame/stage/draw-session.ts';
 import { markOf } from '../../frame/stage/pen.ts';

@@ -1,6 +1,6 @@
 import type { Tone } from '../../frame/figure/figure.ts';
 import { px, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { seconds } from '../../frame/stage/pen.ts';
 import {
   arrowhead,

@@ -1,4 +1,4 @@
-import { cross } from '../../frame/figure/sheet.ts';
+import { cross } from '../../frame/figure/canvas.ts';
 import { seconds } from '../../frame/stage/pen.ts';
 import {
   arrowhead,

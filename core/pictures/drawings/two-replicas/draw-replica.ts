@@ -1,5 +1,5 @@
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { polar } from '../../frame/stage/pen.ts';
 import { baseline, centreOf, clamp, frameOf, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
 import { clockError, type Site, type Slip, type StageReplicas, comparisonAt } from './data.ts';

@@ -1,5 +1,5 @@
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { ease } from '../../frame/stage/pen.ts';
 import { drawTag, frameOf, type Scene } from '../../frame/stage/scene.ts';
 import { parcelFate, type StageReplicas } from './data.ts';

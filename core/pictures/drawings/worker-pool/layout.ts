@@ -1,5 +1,5 @@
 import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/sheet.ts';
+import type { Point } from '../../frame/figure/canvas.ts';
 import { phoneWidth } from '../../frame/stage/phone.ts';
 import { baseline, frameOf, inset, middleOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';
 import type { StageWorkerPool } from './data.ts';

@@ -7,7 +7,7 @@
 import type { AnyStateNode } from 'xstate';
 import type { Tone } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 
 export interface DiagramState {
   /** Generated, so that any name is safe. */

@@ -1,5 +1,5 @@
 import { type Box, isInside, type Shape, touch } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { ease, faded, markOf, mix, Pen } from '../stage/pen.ts';
 import type { Stage } from '../stage/stage.ts';
 import { type ArrowLabel, grown, passesThrough, placeLabels } from './labels.ts';

@@ -1,5 +1,5 @@
 import { type Box, pinned, px, type Shape, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { distanceBetween, mix, Pen } from '../stage/pen.ts';
 import { arrowKey, isWithin } from './chart.ts';
 import { type ArrowRoute, type DiagramLayout, type DiagramState, type PlacedDiagram, statesIn } from './diagram.ts';

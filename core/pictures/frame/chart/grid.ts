@@ -1,5 +1,5 @@
 /** Places the states of a chart on a grid, so that its arrows are short and straight, and cross nothing. */
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 
 export interface Grid {
   columns: number;

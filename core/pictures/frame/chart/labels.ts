@@ -1,7 +1,7 @@
 /** Finds free places for the words of a chart's arrows. */
 import { memoizeRecent } from '../../../collections/memoize-recent.ts';
 import { type Box, isInside, touch, wrapLines } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { mix } from '../stage/pen.ts';
 import { cross } from './grid.ts';
 import { chartText, sizeOfLines } from './text.ts';

@@ -1,7 +1,7 @@
 /** Lays out any diagram with ELK. */
 import type { ElkExtendedEdge, ElkNode, ElkShape } from 'elkjs';
 import { type Box, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { arrowKey } from './chart.ts';
 import {
   type ArrowRoute,

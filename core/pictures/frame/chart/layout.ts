@@ -1,7 +1,7 @@
 /** Fits a flat chart into a room. It tries several grids and wordings, and keeps the one that reads best. */
 import { memoizeRecent } from '../../../collections/memoize-recent.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { arrowKey, wordsBeneathName } from './chart.ts';
 import { type Grid, isBetween, placementsOn } from './grid.ts';
 import { type ChartGeometry, grown, placeLabels } from './labels.ts';

@@ -3,7 +3,7 @@ import { formatFirst, formatList } from '../../../text/sentence.ts';
 import { mostNamed } from '../stage/has-chart.ts';
 import type { MachineMove, Stage, StageBox, StageMachine, Status } from '../stage/stage.ts';
 import { hasHappened, indexAt, type Instant, valueAt } from '../stage/track.ts';
-import { firedTimer } from '../views/timers.ts';
+import { firedTimer } from '../views/fired-timer.ts';
 import { arrowKey, type ChartGraph, type ChartState, type ShownMove, shownMoves } from './chart.ts';
 import { type ChartRemark, remarkOf } from './code.ts';
 import { type ChartOutline, type OutlineArrow, outlineOf } from './outline.ts';

@@ -1,22 +1,10 @@
-import {
-  drawNumber,
-  area,
-  cross,
-  line,
-  lanePosition,
-  write,
-  mention,
-  x,
-  type Canvas,
-  type Point,
-  type Sheet,
-  type TextAnchor,
-} from './sheet.ts';
+import { area, cross, line, type Canvas, type Point, type TextAnchor } from './canvas.ts';
+import { drawNumber, lanePosition, write, mention, x, type Sheet } from './sheet.ts';
 import { groupBy } from '../../../collections/group-by.ts';
 import { isLine } from './draw-spans.ts';
 import type { Arrow } from './figure.ts';
-import { smallest, thinPart, type LanePosition } from './plan.ts';
-import type { Box } from './shape.ts';
+import { thinPart, type LanePosition } from './plan.ts';
+import { type Box, smallest } from './shape.ts';
 
 /** The part of an arrow that is drawn by now. */
 interface Line {

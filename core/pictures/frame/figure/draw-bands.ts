@@ -1,20 +1,8 @@
 import { formatRoughDuration } from '../../../text/duration.ts';
 import type { Band, Figure } from './figure.ts';
-import { smallest } from './plan.ts';
-import { type Box, isInside, touch } from './shape.ts';
-import {
-  type Canvas,
-  line,
-  lanePosition,
-  rect,
-  textBox,
-  write,
-  mention,
-  x,
-  type Sheet,
-  type TextAnchor,
-  type TextStyle,
-} from './sheet.ts';
+import { type Box, isInside, touch, smallest } from './shape.ts';
+import { type Canvas, line, rect, textBox, type TextAnchor } from './canvas.ts';
+import { lanePosition, write, mention, x, type Sheet, type TextStyle } from './sheet.ts';
 
 /** Bands between two lanes: amber by default, and vermilion once they do harm. One that lasts to the end stays open. */
 export function drawBands(sheet: Sheet, { bands, endMs }: Figure): void {

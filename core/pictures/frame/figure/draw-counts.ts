@@ -1,21 +1,9 @@
 import { counted } from '../../../text/count.ts';
 import type { Lane } from './figure.ts';
-import { labelSize, smallest, type LanePosition } from './plan.ts';
-import { type Box, px } from './shape.ts';
-import {
-  area,
-  keepClear,
-  line,
-  type Canvas,
-  type Point,
-  rect,
-  spotsAlong,
-  write,
-  mention,
-  x,
-  type Sheet,
-  type TextAnchor,
-} from './sheet.ts';
+import { labelSize, type LanePosition } from './plan.ts';
+import { type Box, px, smallest } from './shape.ts';
+import { area, line, type Canvas, type Point, rect, type TextAnchor } from './canvas.ts';
+import { keepClear, spotsAlong, write, mention, x, type Sheet } from './sheet.ts';
 
 /** A countdown under the lane that others wait for: a wedge that narrows to nothing. */
 export function drawWedges(sheet: Sheet, { lane, y, height }: LanePosition): void {

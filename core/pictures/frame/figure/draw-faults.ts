@@ -2,7 +2,8 @@ import { formatRoughDuration } from '../../../text/duration.ts';
 import type { Figure } from './figure.ts';
 import { type LanePosition, labelSize } from './plan.ts';
 import { type Box, textWidth } from './shape.ts';
-import { type Canvas, keepClear, line, type Sheet, spotsAlong, write, mention, x } from './sheet.ts';
+import { type Canvas, line } from './canvas.ts';
+import { keepClear, type Sheet, spotsAlong, write, mention, x } from './sheet.ts';
 
 const bracketHeight = 6;
 

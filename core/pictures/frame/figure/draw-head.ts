@@ -1,9 +1,10 @@
-import { type Box, elided } from './shape.ts';
+import { type Box, elided, smallest } from './shape.ts';
 import { cellsAt } from './draw-cells.ts';
 import { counted } from '../../../text/count.ts';
 import type { Lane } from './figure.ts';
-import { type LanePosition, smallest } from './plan.ts';
-import { keepClear, write, x, type Sheet, type TextAnchor } from './sheet.ts';
+import type { LanePosition } from './plan.ts';
+import type { TextAnchor } from './canvas.ts';
+import { keepClear, write, x, type Sheet } from './sheet.ts';
 
 /** A lane's settings, and where its name is. */
 interface Head {

@@ -3,18 +3,8 @@ import { counted } from '../../../text/count.ts';
 import type { Lane, Mark } from './figure.ts';
 import { type LanePosition, labelSize } from './plan.ts';
 import { textWidth } from './shape.ts';
-import {
-  type Canvas,
-  cross,
-  keepClear,
-  type Point,
-  rect,
-  type Sheet,
-  type TextAnchor,
-  write,
-  mention,
-  x,
-} from './sheet.ts';
+import { type Canvas, cross, type Point, rect, type TextAnchor } from './canvas.ts';
+import { keepClear, type Sheet, write, mention, x } from './sheet.ts';
 
 export function drawMarks(sheet: Sheet, place: LanePosition): void {
   const { lane, y, height } = place;

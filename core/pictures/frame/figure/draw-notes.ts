@@ -1,7 +1,8 @@
 import type { Figure } from './figure.ts';
 import { noteRows, noteSizes, type PlannedNote } from './plan-notes.ts';
 import { pinned } from './shape.ts';
-import { type Canvas, line, placeText, rect, x, type Sheet } from './sheet.ts';
+import { type Canvas, line, placeText, rect } from './canvas.ts';
+import { x, type Sheet } from './sheet.ts';
 
 const { size, lineHeight, padding, gap } = noteSizes;
 

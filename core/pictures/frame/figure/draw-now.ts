@@ -1,6 +1,7 @@
 import { nowText } from './axis.ts';
 import { isInside, px, textWidth, touch } from './shape.ts';
-import { line, lanePosition, placeText, rect, write, x, type Sheet } from './sheet.ts';
+import { line, placeText, rect } from './canvas.ts';
+import { lanePosition, write, x, type Sheet } from './sheet.ts';
 
 /** The playhead: the line that moves as the run plays, labelled with the time. */
 export function drawNow(sheet: Sheet): void {

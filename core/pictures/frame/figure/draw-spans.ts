@@ -1,5 +1,6 @@
 import { drawCells } from './draw-cells.ts';
-import { type Canvas, hatch, rect, type Sheet, x } from './sheet.ts';
+import { type Canvas, hatch, rect } from './canvas.ts';
+import { type Sheet, x } from './sheet.ts';
 import type { Span } from './figure.ts';
 import { type LanePosition, thinPart } from './plan.ts';
 import { type Box, px } from './shape.ts';

@@ -1,5 +1,5 @@
 import { breakLine, pinned, type Shape, wrapLines } from './shape.ts';
-import { type Canvas, placeText } from './sheet.ts';
+import { type Canvas, placeText } from './canvas.ts';
 
 const size = 16;
 const lineHeight = 21;

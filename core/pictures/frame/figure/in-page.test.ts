@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Figure } from './figure.ts';
-import { type DrawingSize, svgInPage, timelineDrawing } from './in-page.ts';
+import { timelineDrawing } from './timeline-drawing.ts';
+import { type DrawingSize, svgInPage } from './in-page.ts';
 import { paintOf, type Theme } from './paint.ts';
 import { markupOf } from './svg.ts';
 

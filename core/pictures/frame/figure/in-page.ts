@@ -1,12 +1,8 @@
-import type { Figure } from './figure.ts';
 import { headingAbove } from './heading.ts';
-import { explainedShapes, legendFor } from './layout.ts';
 import type { StyleRule } from './looks.ts';
 import { painted, paintOf, type Theme } from './paint.ts';
-import { naturalHeight } from './natural-height.ts';
-import type { Room } from './plan.ts';
 import { type Box, px, type Shape } from './shape.ts';
-import { element, elementOf, describeInWords, type Element } from './svg.ts';
+import { element, elementOf, type Element } from './svg.ts';
 
 /** A figure has two drawings, of which a page shows the one that fits its column. */
 export type DrawingSize = 'wide' | 'narrow';
@@ -37,7 +33,7 @@ export interface InPageOptions {
 
 /** Below this width of its column, in pixels, a page shows the narrow drawing. */
 const narrowBelow = 520;
-export const pageRooms: Readonly<Record<DrawingSize, Room>> = {
+export const pageRooms: Readonly<Record<DrawingSize, Pick<Box, 'width' | 'height'>>> = {
   wide: { width: 600, height: 320 },
   narrow: { width: 308, height: 420 },
 };
@@ -45,18 +41,6 @@ export const svgMargin = 10;
 
 /** None is wider than the layout assumes; `system-ui` can be. */
 const faces = "'Segoe UI','Helvetica Neue','Liberation Sans',Arial,sans-serif";
-
-export function timelineDrawing(figure: Figure, size: DrawingSize, nowMs = figure.endMs): PageDrawing {
-  const { width } = pageRooms[size];
-  const lanesHeight = naturalHeight(figure, width);
-  const legend = legendFor(figure, { width, height: lanesHeight });
-  const height = lanesHeight + legend.height;
-  return {
-    view: { x: 0, y: 0, width, height },
-    shapes: explainedShapes(figure, { width, height, nowMs, showsCursor: nowMs < figure.endMs }, legend),
-    description: describeInWords(figure, nowMs),
-  };
-}
 
 /**
  * Draws for the pages of a site that isn’t ours: without a style sheet, a class or an id, which could clash with the

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../../e2e/suite/sampled.ts';
 import { type Arrow, type Band, emptyLane, type Figure, type Lane, type Mark, type Span } from './figure.ts';
 import { shapesOf } from './layout.ts';
-import { planOf, smallest, type Room } from './plan.ts';
-import { type Box, isInside, type Shape, textWidth, touch } from './shape.ts';
+import { planOf, type Room } from './plan.ts';
+import { type Box, isInside, type Shape, textWidth, touch, smallest } from './shape.ts';
 
 const endMs = 25_000;
 const instant = fc.integer({ min: 0, max: endMs });

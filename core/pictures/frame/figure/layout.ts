@@ -11,9 +11,10 @@ import { drawSpans, isLine } from './draw-spans.ts';
 import type { Figure, Lane } from './figure.ts';
 import { drawLegend, type Legend, legendHeight, legendOf, withHeight } from './legend.ts';
 import { nameLeftOverSpans, nameSpans } from './name-spans.ts';
-import { planOf, smallest, type Room } from './plan.ts';
-import { type Shape, textWidth, pinned } from './shape.ts';
-import { line, placeText, textBox, x, type Sheet } from './sheet.ts';
+import { planOf, type Room } from './plan.ts';
+import { type Shape, textWidth, pinned, smallest } from './shape.ts';
+import { line, placeText, textBox } from './canvas.ts';
+import { x, type Sheet } from './sheet.ts';
 
 /**
  * @returns what to draw of a figure at an instant, in a space of this size. It is laid out again for each size, never

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { run } from '../../../authoring/language/index.ts';
-import { timelineDrawing } from './in-page.ts';
+import { timelineDrawing } from './timeline-drawing.ts';
 import { shapesOf } from './layout.ts';
 import type { Shape } from './shape.ts';
 

@@ -1,8 +1,7 @@
 /** The legend lists what a figure shows and has found no room to label. */
 import { groupBy } from '../../../collections/group-by.ts';
-import { smallest } from './plan.ts';
-import { breakLine, fillLines, textWidth } from './shape.ts';
-import { type Canvas, type Mention, placeText } from './sheet.ts';
+import { breakLine, fillLines, textWidth, smallest } from './shape.ts';
+import { type Canvas, type Mention, placeText } from './canvas.ts';
 
 export interface Legend {
   height: number;

@@ -3,21 +3,11 @@ import { groupBy } from '../../../collections/group-by.ts';
 import { formatRoughDuration } from '../../../text/duration.ts';
 import { boxOf, drawSpan, isGrowing, isLine, isSpeck, rowLookOf, toneOf } from './draw-spans.ts';
 import type { Figure, Lane, Span } from './figure.ts';
-import { type LanePosition, labelSize, smallest } from './plan.ts';
+import { type LanePosition, labelSize } from './plan.ts';
 import { writeInOneOrTwoLines } from './two-lines.ts';
-import { type Box, textWidth, touch } from './shape.ts';
-import {
-  drawNumber,
-  keepClear,
-  line,
-  rect,
-  type Sheet,
-  spotsAlong,
-  type TextAnchor,
-  write,
-  mention,
-  x,
-} from './sheet.ts';
+import { type Box, textWidth, touch, smallest } from './shape.ts';
+import { line, rect, type TextAnchor } from './canvas.ts';
+import { drawNumber, keepClear, type Sheet, spotsAlong, write, mention, x } from './sheet.ts';
 
 export interface SpanLabel {
   place: LanePosition;

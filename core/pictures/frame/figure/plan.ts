@@ -1,7 +1,7 @@
 import { notesHeight } from './plan-notes.ts';
 import { axisOf, type Axis } from './axis.ts';
 import type { Figure, Lane, Span } from './figure.ts';
-import { textWidth } from './shape.ts';
+import { textWidth, smallest } from './shape.ts';
 
 /** The space available to a figure, and what to show in it. */
 export interface Room {
@@ -56,8 +56,6 @@ export interface FigureGeometry {
   stairs: number;
 }
 
-/** The smallest type in a figure. */
-export const smallest = 13;
 const wideFrom = 560;
 /** The thickness of a waiter's line, as a fraction of a bar. */
 export const thinPart = 0.36;

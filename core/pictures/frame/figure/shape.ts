@@ -124,3 +124,6 @@ export function geometryOf(shape: Shape): Record<string, string | number> {
     }
   }
 }
+
+/** The smallest type in a figure. */
+export const smallest = 13;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Figure } from './figure.ts';
 import { looks } from './looks.ts';
 import { allColours } from './paint.ts';
-import { svgOf } from './svg.ts';
+import { svgOf } from './timeline-svg.ts';
 
 const figure: Figure = {
   endMs: 10_000,

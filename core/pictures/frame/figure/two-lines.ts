@@ -1,7 +1,8 @@
 import { withUnbrokenTimes } from '../../../text/count.ts';
 import { withUnbrokenNames } from '../../../text/names.ts';
 import { type Box, textWidth } from './shape.ts';
-import { type Sheet, type TextAnchor, type TextStyle, write } from './sheet.ts';
+import type { TextAnchor } from './canvas.ts';
+import { type Sheet, type TextStyle, write } from './sheet.ts';
 
 /** Half the distance between two lines whose boxes just don't touch. */
 const halfLeading = 8.2;

@@ -1,5 +1,5 @@
 /** The bars and bands on the lifelines of a sequence diagram, and their labels. */
-import { type Canvas, hatch, rect } from '../figure/sheet.ts';
+import { type Canvas, hatch, rect } from '../figure/canvas.ts';
 import { blockOnLifeline } from './draw-note.ts';
 import { fonts } from './measure.ts';
 import { type Direction, laneOf, type RowPlace, type SequenceSheet, type RowSides, widthOf } from './sequence-sheet.ts';

@@ -1,5 +1,5 @@
 /** What groups the rows of a sequence diagram: loops, alternatives and tints. */
-import { rect } from '../figure/sheet.ts';
+import { rect } from '../figure/canvas.ts';
 import { drawOutcomes } from './draw-outcomes.ts';
 import { fonts } from './measure.ts';
 import { mask, type RowPlace, type SequenceSheet, type RowSides, widthOf } from './sequence-sheet.ts';

@@ -1,5 +1,5 @@
 /** The arrows of a sequence diagram. */
-import { area, type Canvas, cross, line, type Point, rect } from '../figure/sheet.ts';
+import { area, type Canvas, cross, line, type Point, rect } from '../figure/canvas.ts';
 import { arrowhead, clamp } from '../stage/scene.ts';
 import { fonts, type SequenceFont } from './measure.ts';
 import {

@@ -1,5 +1,5 @@
 /** The notes of a sequence diagram. */
-import { line, rect } from '../figure/sheet.ts';
+import { line, rect } from '../figure/canvas.ts';
 import { drawWarningSign, signRoom } from './draw-outcomes.ts';
 import { fonts, type SequenceFont } from './measure.ts';
 import { insideOf, laneOf, leftWithin, type RowExtent, type SequenceSheet, widthOf } from './sequence-sheet.ts';

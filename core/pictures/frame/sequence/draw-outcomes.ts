@@ -1,5 +1,5 @@
 /** The banners of a sequence diagram: its heading, and how it ends. */
-import { area, type Canvas, line, type Point, rect } from '../figure/sheet.ts';
+import { area, type Canvas, line, type Point, rect } from '../figure/canvas.ts';
 import { fonts } from './measure.ts';
 import type { SequenceSheet } from './sequence-sheet.ts';
 import type { SequenceOutcome } from './sequence.ts';

@@ -1,6 +1,6 @@
 import { ink, type StyleRule, when } from '../figure/looks.ts';
 import type { Shape } from '../figure/shape.ts';
-import { type Canvas, line } from '../figure/sheet.ts';
+import { type Canvas, line } from '../figure/canvas.ts';
 import { drawBars, layOutBars } from './bars.ts';
 import { drawCauseNotes, drawRaceBars, drawTints } from './draw-frames.ts';
 import { drawDelays } from './draw-message.ts';

@@ -1,6 +1,6 @@
 /** The names above the lifelines. */
 import { sum } from '../../../collections/sum.ts';
-import { rect } from '../figure/sheet.ts';
+import { rect } from '../figure/canvas.ts';
 import { fonts } from './measure.ts';
 import { leftWithin, type SequenceSheet } from './sequence-sheet.ts';
 import type { Sequence } from './sequence.ts';

@@ -1,5 +1,5 @@
 import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page.ts';
-import { type Canvas, rect } from '../figure/sheet.ts';
+import { type Canvas, rect } from '../figure/canvas.ts';
 import { withFootnote } from '../views/footnote.ts';
 import { rules } from '../views/rules.ts';
 import { describeSequence } from './describe-sequence.ts';

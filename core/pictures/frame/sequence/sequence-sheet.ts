@@ -1,5 +1,5 @@
 import type { Box } from '../figure/shape.ts';
-import { type Canvas, rect } from '../figure/sheet.ts';
+import { type Canvas, rect } from '../figure/canvas.ts';
 import { clamp } from '../stage/scene.ts';
 
 /** A sequence diagram under construction, from the top down. Its own shapes are the front layer. */

@@ -1,7 +1,7 @@
 import { withDirection } from '../../../text/direction.ts';
 import { graphemesOf } from '../../../text/graphemes.ts';
 import { px } from '../figure/shape.ts';
-import type { Canvas, TextAnchor } from '../figure/sheet.ts';
+import type { Canvas, TextAnchor } from '../figure/canvas.ts';
 import { fonts, measure, type SequenceFont } from './measure.ts';
 
 /** Wrapped text, and the room that it takes. */

@@ -1,5 +1,5 @@
 import { type Box, touch } from '../figure/shape.ts';
-import { textBox } from '../figure/sheet.ts';
+import { textBox } from '../figure/canvas.ts';
 import type { Scene } from './scene.ts';
 
 /** Whether a box lies on the letters of a text that is drawn already. */

@@ -1,6 +1,6 @@
 /** Ways to arrange many dots in a room. */
 import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { middleOf } from './scene.ts';
 
 interface Winding {

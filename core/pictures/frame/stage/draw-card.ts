@@ -1,5 +1,5 @@
 import { type Box, elided, textWidth } from '../figure/shape.ts';
-import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
+import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/canvas.ts';
 import { divide, stack } from './divide.ts';
 import { drawLowPulse } from './parts/heartbeats.ts';
 import { drawBook } from './parts/shelf.ts';

@@ -1,6 +1,6 @@
 import { memoizeRecent } from '../../../collections/memoize-recent.ts';
 import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { countRetrying } from './call-words.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawHerd, drawHerdTally, goldenAngle, seatsOfHerd } from './draw-herd.ts';

@@ -1,7 +1,7 @@
 /** Messages on their way: each one in a run without steps, and a step's traffic while that step plays. */
 import { bisect } from '../../../collections/bisect.ts';
 import { textWidth } from '../figure/shape.ts';
-import { cross, type Point } from '../figure/sheet.ts';
+import { cross, type Point } from '../figure/canvas.ts';
 import { coversText } from './covers-text.ts';
 import { drawPage } from './parts/report.ts';
 import { cutShare, switchOf } from './draw-wires.ts';

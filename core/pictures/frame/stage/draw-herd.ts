@@ -1,7 +1,7 @@
 /** The workers of a task pool. Each idle one is tied to what it waits for: the task list, or the worker ahead of it. */
 
 import { type Box, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { shareLeft, tryAt } from './parts/tries.ts';
 import { drawStrand } from './draw-wires.ts';
 import { winding } from './dot-grids.ts';

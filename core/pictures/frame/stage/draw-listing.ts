@@ -1,6 +1,6 @@
 import type { Tone } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
-import { type Point, rect } from '../figure/sheet.ts';
+import { type Point, rect } from '../figure/canvas.ts';
 import { codeAdvance } from './plan-code.ts';
 import { baseline, drawTag, fitting, type Scene, writeStretched } from './scene.ts';
 import type { CodeLine, StageListing } from './stage.ts';

@@ -1,7 +1,7 @@
 /** The lock as one thing that moves to its holder, its ghosts, and the line that waits for it. */
 import type { Tone } from '../figure/figure.ts';
 import { type Box, px } from '../figure/shape.ts';
-import type { Point, TextAnchor } from '../figure/sheet.ts';
+import type { Point, TextAnchor } from '../figure/canvas.ts';
 import { markOf, mix } from './pen.ts';
 import { handOf } from './rooms.ts';
 import { boxesOfKind, centreOf, drawTag, frameOf, middleOf, type Scene } from './scene.ts';

@@ -1,6 +1,6 @@
 /** The labelled messages of a step. Each stays where it arrived until the next step, so that a still picture tells the step. */
 import { type Box, textWidth, touch, wrapLines } from '../figure/shape.ts';
-import { cross, line, type Point, rect, textBox } from '../figure/sheet.ts';
+import { cross, line, type Point, rect, textBox } from '../figure/canvas.ts';
 import { coversText } from './covers-text.ts';
 import { markOf, type PersonMark } from './pen.ts';
 import { pointOn, routeOf, type WireRoute } from './routes.ts';

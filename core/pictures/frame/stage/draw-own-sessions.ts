@@ -1,7 +1,7 @@
 /** ZooKeeper in a close-up: the client's last two sessions side by side, and the znode or the watch that hangs from each. */
 import { formatDuration } from '../../../text/duration.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
-import { cross, type Point } from '../figure/sheet.ts';
+import { cross, type Point } from '../figure/canvas.ts';
 import { divide } from './divide.ts';
 import { type Dial, drawSessionDial } from './draw-session.ts';
 import { mix, polar } from './pen.ts';

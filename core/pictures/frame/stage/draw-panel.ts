@@ -1,6 +1,6 @@
 import { formatCount } from '../../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
-import { rect } from '../figure/sheet.ts';
+import { rect } from '../figure/canvas.ts';
 import { divide, stack } from './divide.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { blameNow, codeWidthOf, drawCode, drawHighlight } from './draw-listing.ts';

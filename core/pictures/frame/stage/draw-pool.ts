@@ -1,7 +1,7 @@
 /** ZooKeeper under a pool of workers, and the client that shares it with them. */
 
 import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { poolWords } from './call-words.ts';
 import { divide } from './divide.ts';
 import { drawCaption } from './draw-caption.ts';

@@ -1,5 +1,5 @@
 import type { Box } from '../figure/shape.ts';
-import { type Point, rect } from '../figure/sheet.ts';
+import { type Point, rect } from '../figure/canvas.ts';
 import { drawThing, thingBox } from './parts/thing.ts';
 import { drawBreak } from './draw-wires.ts';
 import { seconds } from './pen.ts';

@@ -1,5 +1,5 @@
 /** ZooKeeper's countdown of a session. The client's own is in `parts/patience.ts`. */
-import { cross, type Point } from '../figure/sheet.ts';
+import { cross, type Point } from '../figure/canvas.ts';
 import { markOf, polar, timeLeft } from './pen.ts';
 import { columnOf, overlaps } from './routes.ts';
 import { baseline, centreOf, frameOf, middleOf, type Scene, writeFitting } from './scene.ts';

@@ -1,7 +1,7 @@
 import { memoizeByKey } from '../../../collections/memoize-by-key.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { px } from '../figure/shape.ts';
-import { line, type Point } from '../figure/sheet.ts';
+import { line, type Point } from '../figure/canvas.ts';
 import { closeUpOf, hasBeenCut } from './close-up.ts';
 import { mix } from './pen.ts';
 import { partInWire } from './plan-across.ts';

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../text/count.ts';
 import type { Tone } from '../figure/figure.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
-import { line, type Point, rect } from '../figure/sheet.ts';
+import { line, type Point, rect } from '../figure/canvas.ts';
 import { gridOf, winding } from './dot-grids.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawLine } from './draw-lock.ts';

@@ -1,6 +1,6 @@
 import { memoizeByKey } from '../../../collections/memoize-by-key.ts';
 import { type Box, px, type Shape, textWidth } from '../figure/shape.ts';
-import { placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
+import { placeText, type Point, rect, type TextAnchor } from '../figure/canvas.ts';
 import type { Stage } from './stage.ts';
 
 /** How the short animations that follow a change are timed. */

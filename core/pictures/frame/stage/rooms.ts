@@ -1,6 +1,6 @@
 /** The places inside a box, and on its wire, that parts and overlays draw into. */
 import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { phoneWidth } from './phone.ts';
 import { partsInBox, windowHeight } from './plan-across.ts';
 import { frameOf, inset, middleOf, type Scene, type StagePlan } from './scene.ts';

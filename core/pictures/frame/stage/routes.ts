@@ -1,5 +1,5 @@
 import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { divide, stack } from './divide.ts';
 import { pageHeight } from './parts/page.ts';
 import { mix } from './pen.ts';

@@ -2,7 +2,7 @@ import { shortName } from '../../../text/short-name.ts';
 import type { Axis } from '../figure/axis.ts';
 import type { Tone } from '../figure/figure.ts';
 import { type Box, px, textWidth } from '../figure/shape.ts';
-import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
+import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/canvas.ts';
 import type { Pen } from './pen.ts';
 import type { PlannedListing } from './plan-code.ts';
 import type { StageMoment } from './playback.ts';

@@ -1,6 +1,6 @@
 /** Explains the marks of a stage that have no words of their own, for a reader who has seen no lesson. */
 import type { Box, Shape } from '../figure/shape.ts';
-import { type Canvas, line, type Mention, rect } from '../figure/sheet.ts';
+import { type Canvas, line, type Mention, rect } from '../figure/canvas.ts';
 import type { Stage } from './stage.ts';
 
 interface Key {

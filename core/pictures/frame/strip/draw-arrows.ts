@@ -1,6 +1,6 @@
 import type { Arrow } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
-import { cross, type Point } from '../figure/sheet.ts';
+import { cross, type Point } from '../figure/canvas.ts';
 import type { Pen } from '../stage/pen.ts';
 import { clamp } from '../stage/scene.ts';
 import { drawNote, noteBox } from './notes.ts';

@@ -1,5 +1,5 @@
 import { type Box, textWidth, touch } from '../figure/shape.ts';
-import { cross, hatch, type Point } from '../figure/sheet.ts';
+import { cross, hatch, type Point } from '../figure/canvas.ts';
 import { inset } from '../stage/scene.ts';
 import type { StripSheet } from './plan-strip.ts';
 import type { BarsRow, StackRow, StripBar, StripMark } from './strip.ts';

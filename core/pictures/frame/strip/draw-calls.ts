@@ -1,7 +1,7 @@
 /** The calls of each second as a column. To the right of the run's head are the retries that are already due. */
 import { median, range } from 'd3-array';
 import { type Box, px, touch } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import type { Pen } from '../stage/pen.ts';
 import { clamp, inset } from '../stage/scene.ts';
 import { drawNote, noteBox } from './notes.ts';

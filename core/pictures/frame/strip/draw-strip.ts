@@ -1,7 +1,7 @@
 import { nowText, ticksOf, tickText } from '../figure/axis.ts';
 import { cellShapes } from '../figure/draw-cells.ts';
 import { type Box, elided, type Shape, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import { Pen } from '../stage/pen.ts';
 import { clamp } from '../stage/scene.ts';
 import { arrowsOf, crossingsOf, drawArrow, drawArrowLabels } from './draw-arrows.ts';

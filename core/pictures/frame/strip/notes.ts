@@ -1,6 +1,6 @@
 /** Words that stand on top of the rows, and the room that words take. */
 import { type Box, isInside, type Shape, textWidth, touch } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import type { Point } from '../figure/canvas.ts';
 import type { StripSheet } from './plan-strip.ts';
 
 const lineHeight = 14;

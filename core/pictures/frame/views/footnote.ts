@@ -1,6 +1,6 @@
 import type { PageDrawing } from '../figure/in-page.ts';
 import { breakLine, pinned, wrapLines } from '../figure/shape.ts';
-import { placeText } from '../figure/sheet.ts';
+import { placeText } from '../figure/canvas.ts';
 
 export function withFootnote(drawing: PageDrawing, note: string): PageDrawing {
   const { x, y, width, height } = drawing.view;

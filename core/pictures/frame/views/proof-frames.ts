@@ -1,7 +1,7 @@
 /** Finished runs at rest, one above the other, each under its title and result. */
 import type { DrawingSize, PageDrawing } from '../figure/in-page.ts';
 import { type Box, fillLines, pinned, textWidth, wrapLines } from '../figure/shape.ts';
-import { type Canvas, line, placeText } from '../figure/sheet.ts';
+import { type Canvas, line, placeText } from '../figure/canvas.ts';
 import { areaOf } from '../stage/areas.ts';
 import { describeStage } from '../stage/describe.ts';
 import { pictureOf } from '../stage/picture.ts';

@@ -1,3 +1,4 @@
+import { firedTimer } from './fired-timer.ts';
 import type { RecordOf, Trace } from '../../../trace/record.ts';
 import { countUntil } from '../reading/timeline.ts';
 import { spaced } from '../reading/words.ts';
@@ -26,12 +27,6 @@ export function timersOf(trace: Trace): Timers {
     recordTimers(byActor.get(step.actor)!, step);
   }
   return byActor;
-}
-
-/** @returns the timer that an event comes from, as `delay@state`; undefined for any other event. */
-export function firedTimer(eventType: string): string | undefined {
-  const match = /^xstate\.after\.([^.]+)\.[^.]+\.?(.*)$/.exec(eventType);
-  return match ? `${match[1]}@${match[2]}` : undefined;
 }
 
 /** Ends timers before starting new ones: re-entering a state restarts its timer, and a new process has no timers. */

@@ -9,7 +9,7 @@ import {
   wrapTexts,
 } from '../../../../core/pictures/frame/chart/diagram-text.ts';
 import type { Box } from '../../../../core/pictures/frame/figure/shape.ts';
-import type { Point } from '../../../../core/pictures/frame/figure/sheet.ts';
+import type { Point } from '../../../../core/pictures/frame/figure/canvas.ts';
 import type { Guide, GuideArrow } from './guide.ts';
 
 const fullWidth = 676;

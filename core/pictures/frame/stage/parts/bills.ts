@@ -1,7 +1,7 @@
 import type { Bill } from '../../../../analysis/facts/bills.ts';
 import { counted } from '../../../../text/count.ts';
 import { type Box, px } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { divide, stack } from '../divide.ts';
 import { markOf, mix } from '../pen.ts';
 import { baseline, centreOf, frameOf, inset, type Scene, writeFitting } from '../scene.ts';

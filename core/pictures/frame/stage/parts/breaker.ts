@@ -2,7 +2,7 @@
 
 import { counted } from '../../../../text/count.ts';
 import type { Box } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { isTall } from '../draw-caption.ts';
 import { ease, faded, mix, polar, seconds } from '../pen.ts';
 import { partInWire } from '../plan-across.ts';

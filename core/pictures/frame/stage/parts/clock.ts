@@ -1,5 +1,5 @@
 import { type Box, px, textWidth } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { polar, seconds } from '../pen.ts';
 import { baseline, centreOf, frameOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';

@@ -1,6 +1,6 @@
 /** How long a lock or a lease has left. */
 import type { Box } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { markOf, seconds } from '../pen.ts';
 import { baseline, centreOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';

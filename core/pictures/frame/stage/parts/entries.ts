@@ -1,6 +1,6 @@
 /** What a service has done, such as charges or sales. */
 import type { Box } from '../../figure/shape.ts';
-import { rect } from '../../figure/sheet.ts';
+import { rect } from '../../figure/canvas.ts';
 import { divide, stack } from '../divide.ts';
 import { attemptColumns } from '../routes.ts';
 import {

@@ -1,7 +1,7 @@
 /** A bar for a holder's work, and a cardiogram of its heartbeats. A hang stops the first, and a freeze the second. */
 import { counted } from '../../../../text/count.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import {
   boxesOfKind,
   centreOf,

@@ -1,7 +1,7 @@
 /** One server of several: its queue leads to a ring, which is the call that it works on. */
 
 import { type Box, textWidth } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { queueWords } from '../call-words.ts';
 import { baseline, inset, isAlive, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, StageQueue } from '../stage.ts';

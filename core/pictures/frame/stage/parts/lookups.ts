@@ -1,7 +1,7 @@
 /** The clients who look a service up, and what they get. */
 import { formatDuration } from '../../../../text/duration.ts';
 import { type Box, px, wrapLines } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { stack } from '../divide.ts';
 import { centreOf, middleOf, type Scene } from '../scene.ts';
 import type { PartOf, Status } from '../stage.ts';

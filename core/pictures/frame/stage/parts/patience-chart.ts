@@ -1,7 +1,7 @@
 /** A client's patience since the run began: what refills it, and where it runs out. */
 import { counted } from '../../../../text/count.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { timeLeft } from '../pen.ts';
 import { baseline, boxesOfKind, clamp, drawStatus, middleOf, type Scene, stoppedMsOf, writeFitting } from '../scene.ts';
 import type { PartOf, Patience, SessionRequest, Status } from '../stage.ts';

@@ -1,7 +1,7 @@
 /** A client's own side of its session. */
 import { formatDuration } from '../../../../text/duration.ts';
 import { type Box, px } from '../../figure/shape.ts';
-import { cross, type Point } from '../../figure/sheet.ts';
+import { cross, type Point } from '../../figure/canvas.ts';
 import { closeUpOf, hasBeenCut } from '../close-up.ts';
 import { stack } from '../divide.ts';
 import { drawRefillingDial, largestRadius } from '../draw-session.ts';

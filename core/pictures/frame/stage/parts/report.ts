@@ -1,7 +1,7 @@
 /** Sheets of paper whose lines carry their writers' marks: a report, and a worker's copy of it. */
 import { counted } from '../../../../text/count.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { markOf } from '../pen.ts';
 import {
   baseline,

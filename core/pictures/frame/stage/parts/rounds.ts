@@ -1,7 +1,7 @@
 /** The latest round of consensus as it travels between the replicas, over the votes of all rounds so far. */
 import { counted } from '../../../../text/count.ts';
 import type { Box } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { distanceBetween, mix } from '../pen.ts';
 import { arrowhead, baseline, centreOf, drawTag, middleOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, StageRound } from '../stage.ts';

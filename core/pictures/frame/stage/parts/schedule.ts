@@ -1,5 +1,5 @@
 import type { Box } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { divide } from '../divide.ts';
 import { polar, seconds } from '../pen.ts';
 import { baseline, type Scene, writeFitting } from '../scene.ts';

@@ -1,6 +1,6 @@
 /** A value that is written on a thing. */
 import { type Box, px, textWidth, wrapLines } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import type { Pen } from '../pen.ts';
 import { baseline, centreOf, fitsIn, inset, type Scene, writeFitting } from '../scene.ts';
 import type { StageThing, Status } from '../stage.ts';

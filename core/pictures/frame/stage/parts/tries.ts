@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../../text/duration.ts';
 import type { Tone } from '../../figure/figure.ts';
 import type { Box } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { winding } from '../dot-grids.ts';
 import { drawCaption, isTall } from '../draw-caption.ts';
 import { seconds } from '../pen.ts';

@@ -1,5 +1,5 @@
 import type { Box } from '../../figure/shape.ts';
-import { cross, type Point } from '../../figure/sheet.ts';
+import { cross, type Point } from '../../figure/canvas.ts';
 import { divide } from '../divide.ts';
 import { routeOf } from '../routes.ts';
 import { arrowhead, baseline, centreOf, frameOf, type Scene, writeFitting } from '../scene.ts';

@@ -2,7 +2,7 @@
 
 import type { Tone } from '../../figure/figure.ts';
 import type { Box } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
+import type { Point } from '../../figure/canvas.ts';
 import { queueWords } from '../call-words.ts';
 import { winding } from '../dot-grids.ts';
 import { drawCaption, isTall } from '../draw-caption.ts';
