@@ -2,11 +2,11 @@
 import { isSkip, isSuccess } from '../core/analysis/facts/calls.ts';
 import { savedBy } from '../core/analysis/facts/report.ts';
 import { stepsOf } from '../core/analysis/facts/steps.ts';
-import type { LaneOf } from '../core/pictures/frame/figure/run.ts';
-import { service } from '../core/pictures/lanes/calls.ts';
-import { lock } from '../core/pictures/lanes/lock.ts';
-import { connection, session } from '../core/pictures/lanes/session.ts';
-import { activityLane } from '../core/pictures/lanes/states.ts';
+import type { LaneOf } from '../core/pictures/timeline/run-view.ts';
+import { service } from '../core/pictures/timeline/lanes/calls.ts';
+import { lock } from '../core/pictures/timeline/lanes/lock.ts';
+import { connection, session } from '../core/pictures/timeline/lanes/session.ts';
+import { activityLane } from '../core/pictures/timeline/lanes/states.ts';
 import type { Trace } from '../core/trace/record.ts';
 import type { Model } from './kit/model.ts';
 import { share, topic } from './kit/outcome/note.ts';

@@ -40,7 +40,7 @@ declare module 'zootrope:opening-takes' {
 
 /** The statecharts of all machines, by id; made from the machines by web/build/charts/charts.ts. */
 declare module 'zootrope:statecharts' {
-  type Chart = import('../core/pictures/frame/chart/chart.ts').Chart;
+  type Chart = import('../core/pictures/statechart/chart.ts').Chart;
   export const charts: Readonly<Record<string, () => Promise<{ default: Chart }>>>;
 }
 
@@ -79,7 +79,7 @@ declare module 'zootrope:view-files' {
     text: Lazy<typeof import('./embed/text-view.ts')>;
   };
   export const charts: ById<{
-    default: import('../core/pictures/frame/chart/chart.ts').ChartGraph &
+    default: import('../core/pictures/statechart/chart.ts').ChartGraph &
       import('../core/pictures/views/machine.ts').MachineInput;
   }>;
   export const timelines: ById<import('./embed/prebuilt-timeline.ts').TimelineFile>;

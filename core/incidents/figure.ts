@@ -7,8 +7,8 @@ import {
   type Mark,
   type Span,
   type Wedge,
-} from '../pictures/frame/figure/figure.ts';
-import { cutAt } from '../pictures/frame/figure/spans.ts';
+} from '../pictures/timeline/figure.ts';
+import { cutAt } from '../pictures/timeline/spans.ts';
 import type { Ephemeral, EphemeralKind, TimeRange } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';

@@ -1,6 +1,6 @@
-import type { Figure } from '../pictures/frame/figure/figure.ts';
-import { fillLines } from '../pictures/frame/figure/shape.ts';
-import { svgOf } from '../pictures/frame/figure/timeline-svg.ts';
+import type { Figure } from '../pictures/timeline/figure.ts';
+import { fillLines } from '../pictures/shapes/shape.ts';
+import { svgOf } from '../pictures/timeline/timeline-svg.ts';
 import { escaped } from '../text/escaped.ts';
 
 const [width, margin, size, lineHeight] = [800, 16, 16, 23];

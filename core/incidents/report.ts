@@ -1,5 +1,5 @@
 import { groupBy } from '../collections/group-by.ts';
-import { eventTimes } from '../pictures/frame/figure/event-times.ts';
+import { eventTimes } from '../pictures/timeline/event-times.ts';
 import { figureNarration } from './drawing.ts';
 import type { Aftermath } from './aftermath.ts';
 import { type Incident, lastMs } from './incident.ts';

@@ -1,6 +1,6 @@
 /** Types and phrases that headlines, timelines and reports share. All times are written in UTC. */
 import { groupBy } from '../collections/group-by.ts';
-import { timeOfDay } from '../pictures/frame/figure/axis.ts';
+import { timeOfDay } from '../pictures/timeline/axis.ts';
 import type { Ephemeral, TimeRange } from './ephemeral.ts';
 import type { Aftermath } from './aftermath.ts';
 import type { NameOf } from './names.ts';

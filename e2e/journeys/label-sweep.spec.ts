@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import { svgInPage } from '../../core/pictures/frame/figure/in-page.ts';
-import { looks } from '../../core/pictures/frame/figure/looks.ts';
-import { extraHeight } from '../../core/pictures/frame/figure/plan-notes.ts';
-import { svgContent } from '../../core/pictures/frame/figure/timeline-svg.ts';
-import { markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import { svgInPage } from '../../core/pictures/shapes/in-page.ts';
+import { looks } from '../../core/pictures/shapes/looks.ts';
+import { extraHeight } from '../../core/pictures/timeline/plan-notes.ts';
+import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
+import { markupOf } from '../../core/pictures/shapes/svg.ts';
 import { checkFigure } from '../../core/node/docs/check-figure.ts';
 import { fencesIn } from '../../core/node/docs/fences.ts';
 import { readFence } from '../../core/embedding/fence/read-spec.ts';

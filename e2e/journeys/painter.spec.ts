@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'playwright/test';
 import { build } from 'rolldown';
-import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
+import type { Shape } from '../../core/pictures/shapes/shape.ts';
 import type * as Painter from '../../web/stage/painter.ts';
 
 /** Defined in the page. */

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { expect, test } from 'playwright/test';
-import type { Moment } from '../../core/pictures/frame/narration/moments.ts';
+import type { Moment } from '../../core/pictures/debugger/moments.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';

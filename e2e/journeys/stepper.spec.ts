@@ -1,6 +1,6 @@
 import { deflateSync, inflateSync } from 'node:zlib';
 import { expect, test } from 'playwright/test';
-import { element, markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import { element, markupOf } from '../../core/pictures/shapes/svg.ts';
 import { steppable, stepperUrl } from '../../core/node/docs/steps.ts';
 
 /** What the released scripts read and the released plugins wrote. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { svgFile } from '../../core/pictures/frame/figure/in-page.ts';
+import { svgFile } from '../../core/pictures/shapes/in-page.ts';
 import { drawEnding } from '../../core/node/views/ending.ts';
 import { memoize } from '../../core/collections/memoize.ts';
 import { lessons } from '../../lessons/index.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { instantAt } from '../../core/pictures/frame/stage/track.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { instantAt } from '../../core/pictures/stage/track.ts';
 import { storyBeats } from '../../core/node/views/package-data.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { fallacyClip } from '../../lessons/extras/fallacies/clip.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
-import { type Element, markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import { type Element, markupOf } from '../../core/pictures/shapes/svg.ts';
 
 export interface PinnedPicture {
   /** All that the picture shows and says, as plain data. */

@@ -1,16 +1,16 @@
 /** Draws a stage as the site's pages do, for the tests that pin it. */
 import { range } from '../../core/collections/range.ts';
 import { painterOf } from '../../core/pictures/drawings/painters.ts';
-import { svgFile } from '../../core/pictures/frame/figure/in-page.ts';
-import { styleRules } from '../../core/pictures/frame/figure/looks.ts';
-import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import { stageRules } from '../../core/pictures/frame/stage/looks.ts';
-import { pacingOf } from '../../core/pictures/frame/stage/pacing.ts';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { planStage, type StageSize } from '../../core/pictures/frame/stage/plan.ts';
-import { type LivePosition, momentOf, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+import { svgFile } from '../../core/pictures/shapes/in-page.ts';
+import { styleRules } from '../../core/pictures/shapes/looks.ts';
+import type { Shape } from '../../core/pictures/shapes/shape.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import { stageRules } from '../../core/pictures/stage/paint/looks.ts';
+import { pacingOf } from '../../core/pictures/stage/paint/pacing.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { planStage, type StageSize } from '../../core/pictures/stage/paint/plan.ts';
+import { type LivePosition, momentOf, type StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
 import type { RunMoment } from '../../lessons/kit/source/finished/picked-run.ts';
 import type { PinnedPicture } from './pin.ts';
 

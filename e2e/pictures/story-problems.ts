@@ -1,8 +1,8 @@
 /** Rules for every story's stages and statecharts. They are checked beside the pinned pictures, which need the same takes. */
-import { layoutOf } from '../../core/pictures/frame/chart/draw-chart.ts';
-import { type ChartScene, machinesOf, sceneOf } from '../../core/pictures/frame/chart/scene.ts';
-import { machineWords } from '../../core/pictures/frame/chart/word-table.ts';
-import type { PageDrawing } from '../../core/pictures/frame/figure/in-page.ts';
+import { layoutOf } from '../../core/pictures/statechart/draw-chart.ts';
+import { type ChartScene, machinesOf, sceneOf } from '../../core/pictures/statechart/scene.ts';
+import { machineWords } from '../../core/pictures/statechart/word-table.ts';
+import type { PageDrawing } from '../../core/pictures/shapes/in-page.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { variantOf } from '../../lessons/kit/model.ts';
 import { choicesOf, scenarioOf } from '../../lessons/kit/run.ts';

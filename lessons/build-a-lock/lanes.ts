@@ -2,11 +2,11 @@ import { claimsOf } from '../../core/analysis/facts/claims.ts';
 import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
 import type { Holding } from '../../core/analysis/facts/holdings.ts';
 import { effectsIn, type Step, stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Arrow, Band, Lane, Mark } from '../../core/pictures/frame/figure/figure.ts';
-import type { BandOf, LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
-import { lockSpans } from '../../core/pictures/lanes/lock.ts';
-import { stopAt } from '../../core/pictures/lanes/states.ts';
+import type { Arrow, Band, Lane, Mark } from '../../core/pictures/timeline/figure.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
+import { lockSpans } from '../../core/pictures/timeline/lanes/lock.ts';
+import { stopAt } from '../../core/pictures/timeline/lanes/states.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 
 function holdings({ trace, endMs }: RunView): Holding[] {

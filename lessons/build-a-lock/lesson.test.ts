@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../core/pictures/frame/stage/plan.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../core/pictures/stage/paint/plan.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';

@@ -1,5 +1,5 @@
 import { breakerSteps, openingsOf, type BreakerStep } from '../../core/analysis/facts/breaker.ts';
-import { isIn } from '../../core/pictures/frame/figure/spans.ts';
+import { isIn } from '../../core/pictures/timeline/spans.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { deathOf, type Outage } from '../../core/analysis/facts/faults.ts';
 import { isComplete, endMsOf } from '../../core/analysis/facts/steps.ts';

@@ -1,14 +1,14 @@
 import type { Model } from '../kit/model.ts';
 import type { BreakerRules } from '../../core/machines/breaker/rules.ts';
 import type { Knobs } from '../../core/trace/record.ts';
-import { breaker, countsOfBreaker } from '../../core/pictures/lanes/breaker.ts';
+import { breaker, countsOfBreaker } from '../../core/pictures/timeline/lanes/breaker.ts';
 import { amendLane } from '../kit/amend-lane.ts';
-import type { BandOf, LaneOf } from '../../core/pictures/frame/figure/run.ts';
-import { harms } from '../../core/pictures/lanes/bands.ts';
-import { service } from '../../core/pictures/lanes/calls.ts';
-import type { Arrow } from '../../core/pictures/frame/figure/figure.ts';
+import type { BandOf, LaneOf } from '../../core/pictures/timeline/run-view.ts';
+import { harms } from '../../core/pictures/timeline/lanes/bands.ts';
+import { service } from '../../core/pictures/timeline/lanes/calls.ts';
+import type { Arrow } from '../../core/pictures/timeline/figure.ts';
 import { type Breaker, periodsIn, breakerOf } from '../../core/analysis/facts/breaker.ts';
-import { during, ground, isIn } from '../../core/pictures/frame/figure/spans.ts';
+import { during, ground, isIn } from '../../core/pictures/timeline/spans.ts';
 import { stallsOf } from './two-servers.ts';
 
 /** The service's real health, with a note that explains its first mark. */

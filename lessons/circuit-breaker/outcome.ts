@@ -4,7 +4,7 @@ import { harmAt, missedDeadline } from '../../core/analysis/check/harm.ts';
 import { breakerSteps, openingsOf, mostProbes } from '../../core/analysis/facts/breaker.ts';
 import { endMsOf } from '../../core/analysis/facts/steps.ts';
 import type { BreakerRules } from '../../core/machines/breaker/rules.ts';
-import { isIn } from '../../core/pictures/frame/figure/spans.ts';
+import { isIn } from '../../core/pictures/timeline/spans.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';

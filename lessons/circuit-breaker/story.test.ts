@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { breakerOf, openingsOf } from '../../core/analysis/facts/breaker.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import { instantAt } from '../../core/pictures/frame/stage/track.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import { instantAt } from '../../core/pictures/stage/track.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { currentCaptions } from '../kit/source/finished/current-captions.ts';

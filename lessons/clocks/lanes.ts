@@ -1,10 +1,10 @@
 import { store, warehouse } from './checks.ts';
 import { nameOf } from '../../core/text/names.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { sentMs, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { type LookChange, ground, inTurn, type Look, blank } from '../../core/pictures/frame/figure/spans.ts';
+import { type LookChange, ground, inTurn, type Look, blank } from '../../core/pictures/timeline/spans.ts';
 import { stampText } from '../../core/text/stamp.ts';
-import type { Arrow } from '../../core/pictures/frame/figure/figure.ts';
+import type { Arrow } from '../../core/pictures/timeline/figure.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 

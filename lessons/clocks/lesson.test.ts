@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { meansFor, runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
 import { claimed } from '../../core/analysis/check/fixtures/played.ts';

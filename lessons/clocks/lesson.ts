@@ -7,7 +7,7 @@ import { trueClock } from '../../core/machines/clock/clocks.ts';
 import { editorMachine } from '../../core/machines/clock/editor.ts';
 import { versionedStoreMachine } from '../../core/machines/clock/versioned-store.ts';
 import { warehouseMachine } from '../../core/machines/clock/warehouse.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import type { Cue } from '../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../kit/knobs.ts';
 import { lesson, type Lesson } from '../kit/lesson.ts';

@@ -1,13 +1,13 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Band, Mark, Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { BandOf, LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { Band, Mark, Span } from '../../core/pictures/timeline/figure.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { cutAt, during, inTurn, blank } from '../../core/pictures/frame/figure/spans.ts';
+import { cutAt, during, inTurn, blank } from '../../core/pictures/timeline/spans.ts';
 import { fieldOf, textOf } from '../../core/trace/fields.ts';
-import { nobodyGetsIt } from '../../core/pictures/lanes/bands.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
-import { markOf, stopAt } from '../../core/pictures/lanes/states.ts';
+import { nobodyGetsIt } from '../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
+import { markOf, stopAt } from '../../core/pictures/timeline/lanes/states.ts';
 import { patienceMs } from './checks.ts';
 
 /** A tick for each ping of Ana's client, which knows nothing of her work. */

@@ -4,7 +4,7 @@ import { all, reached } from '../../core/analysis/check/verdict.ts';
 import { heartbeatWhileHung } from '../../core/analysis/facts/sessions.ts';
 import { type HolderLockSettings, lockHolder, resource } from '../../core/simulator/cast/zookeeper.ts';
 import { ms, seconds } from '../kit/knobs.ts';
-import { lock } from '../../core/pictures/lanes/lock.ts';
+import { lock } from '../../core/pictures/timeline/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears } from '../kit/story/events.ts';
 import { handover, stuckInLine } from '../kit/outcome/locks.ts';

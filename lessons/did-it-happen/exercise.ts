@@ -1,10 +1,10 @@
 import { requestsIn } from '../../core/analysis/facts/calls.ts';
 import { actsOf, hasLeft } from '../../core/analysis/facts/programs.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
-import { arrowsOf } from '../../core/pictures/lanes/messages.ts';
-import { chargedOrders, programLane } from '../../core/pictures/lanes/programs.ts';
+import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
+import { arrowsOf } from '../../core/pictures/timeline/lanes/messages.ts';
+import { chargedOrders, programLane } from '../../core/pictures/timeline/lanes/programs.ts';
 import type { GoalFailure } from '../../core/analysis/search/opponent.ts';
 import { killsOf, messageStrikesOf, type Strike } from '../../core/analysis/search/strikes.ts';
 import type { Trace } from '../../core/trace/record.ts';

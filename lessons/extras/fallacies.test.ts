@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { range } from '../../core/collections/range.ts';
-import { textWidth } from '../../core/pictures/frame/figure/shape.ts';
+import { textWidth } from '../../core/pictures/shapes/shape.ts';
 import { lessons } from '../index.ts';
 import { type Fallacy, fallacies, linkedLessons } from './fallacies.ts';
 import { fallacyClip } from './fallacies/clip.ts';

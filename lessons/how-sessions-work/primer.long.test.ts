@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { submit } from '../../core/machines/session/events.ts';
 import { createEmpty } from '../../core/machines/session/replies.ts';
-import { boxesOfKind, isAlive } from '../../core/pictures/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
+import { boxesOfKind, isAlive } from '../../core/pictures/stage/paint/scene.ts';
+import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
 import { changeSession, replayChanged, withChangedBeat } from '../kit/fixtures/changed-beat.ts';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/source/open/beat-play.ts';

@@ -1,7 +1,7 @@
 import { actsOf } from '../../core/analysis/facts/programs.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
-import { blank } from '../../core/pictures/frame/figure/spans.ts';
-import { chargedOrders, onceEach, programLane } from '../../core/pictures/lanes/programs.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
+import { blank } from '../../core/pictures/timeline/spans.ts';
+import { chargedOrders, onceEach, programLane } from '../../core/pictures/timeline/lanes/programs.ts';
 
 /** One order: the servers that get it, its charges and its parcels. */
 export function orderLanes(id: string, servers: readonly string[]): LaneOf[] {

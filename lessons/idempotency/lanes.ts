@@ -1,15 +1,15 @@
 import { chargesOf, shipmentsIn } from '../../core/analysis/facts/charges.ts';
-import { chargeDot } from '../../core/pictures/lanes/payments.ts';
+import { chargeDot } from '../../core/pictures/timeline/lanes/payments.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Typed } from '../../core/trace/record.ts';
-import { arrowOf } from '../../core/pictures/lanes/messages.ts';
+import { arrowOf } from '../../core/pictures/timeline/lanes/messages.ts';
 import { requestsIn } from '../../core/analysis/facts/calls.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { type Step, stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { BandOf, LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
-import { during, ground, inTurn, isIn, type Look } from '../../core/pictures/frame/figure/spans.ts';
-import { crossAt } from '../../core/pictures/lanes/states.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
+import { during, ground, inTurn, isIn, type Look } from '../../core/pictures/timeline/spans.ts';
+import { crossAt } from '../../core/pictures/timeline/lanes/states.ts';
 
 /**
  * One of several requests for the same payment: it asks whether its key is known, then it charges, or it is told what is on record.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
+import { boxesOfKind } from '../../core/pictures/stage/paint/scene.ts';
 import { replay } from '../../core/kernel/replay.ts';
 import { parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { runOf } from '../kit/fixtures/means.ts';

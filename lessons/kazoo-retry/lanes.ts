@@ -1,15 +1,15 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Mark, Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import type { Mark, Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { requestsIn, isAnswered } from '../../core/analysis/facts/calls.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { listRequests, queueLengths } from '../../core/analysis/facts/list-requests.ts';
 import { stepsInto, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { during, ground } from '../../core/pictures/frame/figure/spans.ts';
+import { during, ground } from '../../core/pictures/timeline/spans.ts';
 import { formatDuration } from '../../core/text/duration.ts';
-import { askerLane } from '../../core/pictures/lanes/calls.ts';
-import { connection, network } from '../../core/pictures/lanes/session.ts';
-import { markOf } from '../../core/pictures/lanes/states.ts';
+import { askerLane } from '../../core/pictures/timeline/lanes/calls.ts';
+import { connection, network } from '../../core/pictures/timeline/lanes/session.ts';
+import { markOf } from '../../core/pictures/timeline/lanes/states.ts';
 import { hasPool } from './pool.ts';
 
 /** The outermost machine of Ana's shop: it makes the call, and answers Bo. */

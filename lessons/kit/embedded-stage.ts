@@ -1,6 +1,6 @@
 import { faultRecordsOf } from '../../core/analysis/facts/faults.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
-import type { DrawingBuilder } from '../../core/pictures/stage/drawing-builder.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
+import type { DrawingBuilder } from '../../core/pictures/stage/read/drawing-builder.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { isBefore12 } from '../../core/trace/versions.ts';
 import type { Lesson } from './lesson.ts';

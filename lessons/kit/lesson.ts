@@ -1,6 +1,6 @@
 import type { Check } from '../../core/analysis/check/verdict.ts';
 import type { DrawingChoice } from '../../core/pictures/drawings/builders.ts';
-import type { BandOf, LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import type { BandOf, LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
@@ -10,7 +10,7 @@ import {
   type Cue,
   type EnsembleSettings,
 } from '../../core/simulator/scenario/scenario.ts';
-import type { StoryScene } from '../../core/pictures/stage/cast.ts';
+import type { StoryScene } from '../../core/pictures/stage/read/cast.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incidents/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';

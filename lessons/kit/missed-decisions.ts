@@ -1,8 +1,8 @@
 /** Finds the faults that were added to a lesson's run, and hit nothing. One of a message that is never sent is refused earlier. */
 import { endMsOf, recordsOfKind, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { shapeOf } from '../../core/analysis/search/attempts.ts';
-import { type StateMark, wordsFor } from '../../core/pictures/frame/reading/words.ts';
-import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
+import { type StateMark, wordsFor } from '../../core/pictures/words/state-words.ts';
+import { wordsOf } from '../../core/pictures/timeline/lanes/words-of.ts';
 import { type Decision, formatDecision } from '../../core/simulator/scenario/decision.ts';
 import { type Fault, isServer, partiesOf } from '../../core/simulator/scenario/faults.ts';
 import { UnsentMessage } from '../../core/simulator/sim/message-faults.ts';

@@ -1,4 +1,4 @@
-import type { StoryScene } from '../../core/pictures/stage/cast.ts';
+import type { StoryScene } from '../../core/pictures/stage/read/cast.ts';
 
 /** Ana's service, her sessions in ZooKeeper, and the clients who look her up there. */
 export const registryScene: Omit<StoryScene, 'drawing'> = {

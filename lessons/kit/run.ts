@@ -1,10 +1,10 @@
 import { whyKeptOut } from '../../core/analysis/check/kept-out.ts';
 import { oncePerTrace } from '../../core/analysis/facts/steps.ts';
-import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
+import { wordsOf } from '../../core/pictures/timeline/lanes/words-of.ts';
 import type { Finding } from '../../core/analysis/check/verdict.ts';
-import { figureOf, type FigureSpec } from '../../core/pictures/frame/figure/figure-of.ts';
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import type { Words } from '../../core/pictures/frame/reading/words.ts';
+import { figureOf, type FigureSpec } from '../../core/pictures/timeline/figure-of.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Words } from '../../core/pictures/words/state-words.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { applyDecisions, formatDecision, type Decision } from '../../core/simulator/scenario/decision.ts';
 import type { Scenario } from '../../core/simulator/scenario/scenario.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/pictures/frame/stage/stage.ts';
-import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
-import { linesAround } from '../../core/pictures/frame/stage/window.ts';
+import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/pictures/stage/stage.ts';
+import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
+import { linesAround } from '../../core/pictures/stage/paint/code-excerpt.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
-import { finishedStage } from '../../core/pictures/stage/hindsight.ts';
-import { codeProblems } from '../../core/pictures/stage/fixtures/code-problems.ts';
+import { finishedStage } from '../../core/pictures/stage/read/hindsight.ts';
+import { codeProblems } from '../../core/pictures/stage/read/fixtures/code-problems.ts';
 import { lessons } from '../index.ts';
 import { runOf } from './fixtures/means.ts';
 import { smallRun } from './fixtures/small-runs.ts';
@@ -38,7 +38,7 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s has code th
   expect(codeProblems(stage, trace, actors)).toEqual([]);
   const withoutCode = listingsOf(stage).filter(([, { lines }]) => lines.every(({ text }) => text.startsWith('#')));
   const advice =
-    'these boxes have no code; give each a retry, breaker or timeout layer, or a listing in core/pictures/stage/code';
+    'these boxes have no code; give each a retry, breaker or timeout layer, or a listing in core/pictures/stage/read/code';
   expect(
     withoutCode.map(([id]) => id),
     advice,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { crampedTexts, stageSizes } from '../../core/pictures/frame/fixtures/picture-problems.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../core/pictures/frame/stage/plan.ts';
-import { momentOf, positionAt, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
-import { instantAt } from '../../core/pictures/frame/stage/track.ts';
+import { crampedTexts, stageSizes } from '../../core/pictures/fixtures/picture-problems.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../core/pictures/stage/paint/plan.ts';
+import { momentOf, positionAt, type StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
+import { instantAt } from '../../core/pictures/stage/track.ts';
 import { lessons } from '../index.ts';
 import { variantOf } from './model.ts';
 import { choicesOf, play } from './run.ts';

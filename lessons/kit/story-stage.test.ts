@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { pacingOf } from '../../core/pictures/frame/stage/pacing.ts';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../core/pictures/frame/stage/plan.ts';
-import { momentOf } from '../../core/pictures/frame/stage/playback.ts';
+import { pacingOf } from '../../core/pictures/stage/paint/pacing.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../core/pictures/stage/paint/plan.ts';
+import { momentOf } from '../../core/pictures/stage/paint/playback.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import circuitBreaker from '../circuit-breaker/lesson.ts';
 import twoHolders from '../two-holders/lesson.ts';

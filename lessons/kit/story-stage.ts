@@ -1,5 +1,5 @@
 import { builderOf } from '../../core/pictures/drawings/builders.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import type { Lesson } from './lesson.ts';
 import { type StoryStageOptions, storyStageWith } from './stage.ts';

@@ -1,6 +1,6 @@
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Mark } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import type { Mark } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { decisionsOf } from './readings.ts';
 
 /** A dot for each request that the replicas have to agree on. A run with a single server has no such lane. */

@@ -1,16 +1,16 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Arrow, Span } from '../../core/pictures/frame/figure/figure.ts';
+import type { Arrow, Span } from '../../core/pictures/timeline/figure.ts';
 import { holdingsOf } from '../../core/analysis/facts/holdings.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { stopAt } from '../../core/pictures/lanes/states.ts';
-import type { BandOf, LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
-import { type LookChange, during, ground, inTurn } from '../../core/pictures/frame/figure/spans.ts';
+import { stopAt } from '../../core/pictures/timeline/lanes/states.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
+import { type LookChange, during, ground, inTurn } from '../../core/pictures/timeline/spans.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import { bothHold } from '../../core/pictures/lanes/bands.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
-import { stored } from '../../core/pictures/lanes/stored.ts';
+import { bothHold } from '../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
+import { stored } from '../../core/pictures/timeline/lanes/stored.ts';
 import { inStock } from './cast.ts';
 
 const intrudes = {

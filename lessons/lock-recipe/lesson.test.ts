@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { painterOf } from '../../core/pictures/drawings/painters.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';

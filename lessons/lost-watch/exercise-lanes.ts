@@ -1,9 +1,9 @@
 import { actsOf } from '../../core/analysis/facts/programs.ts';
 import { znodeChanges } from '../../core/analysis/facts/znodes.ts';
-import type { Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
-import { cutAt, ground, inTurn } from '../../core/pictures/frame/figure/spans.ts';
-import { programLane, watchArrows } from '../../core/pictures/lanes/programs.ts';
+import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
+import { cutAt, ground, inTurn } from '../../core/pictures/timeline/spans.ts';
+import { programLane, watchArrows } from '../../core/pictures/timeline/lanes/programs.ts';
 import { excerpt } from '../../core/text/excerpt.ts';
 import { expiredAt, sessionLives } from './lanes.ts';
 

@@ -1,6 +1,6 @@
 import { actsOf, hasLeft } from '../../core/analysis/facts/programs.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import { harms } from '../../core/pictures/lanes/bands.ts';
+import { harms } from '../../core/pictures/timeline/lanes/bands.ts';
 import { cutOff } from '../../core/simulator/scenario/faults.ts';
 import type { Attack } from '../../core/analysis/search/opponent.ts';
 import { cueStrike, durationOf, freezesOf, messageStrikesOf, strikeWith } from '../../core/analysis/search/strikes.ts';

@@ -1,12 +1,12 @@
-import type { Arrow, Band, Mark, Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { BandOf, LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { Arrow, Band, Mark, Span } from '../../core/pictures/timeline/figure.ts';
+import type { BandOf, LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { requestsIn, type RequestInterval } from '../../core/analysis/facts/calls.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
 import { effectsIn, stepsOf, type Interval } from '../../core/analysis/facts/steps.ts';
-import { during, ground, inTurn, isIn, blank, type LookChange } from '../../core/pictures/frame/figure/spans.ts';
-import { silencesOf } from '../../core/pictures/lanes/lock.ts';
-import { crossAt } from '../../core/pictures/lanes/states.ts';
+import { during, ground, inTurn, isIn, blank, type LookChange } from '../../core/pictures/timeline/spans.ts';
+import { silencesOf } from '../../core/pictures/timeline/lanes/lock.ts';
+import { crossAt } from '../../core/pictures/timeline/lanes/states.ts';
 import { follower, pricesOf, writer, type Price } from './checks.ts';
 
 /** The price in ZooKeeper. Each change goes to Ana, or gets no further than a session without a watch. */

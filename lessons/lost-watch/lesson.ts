@@ -7,7 +7,7 @@ import { cutOff } from '../../core/simulator/scenario/faults.ts';
 import type { Cue } from '../../core/simulator/scenario/scenario.ts';
 import { sessionActor } from '../../core/simulator/cast/session.ts';
 import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
-import { outage } from '../../core/pictures/lanes/bands.ts';
+import { outage } from '../../core/pictures/timeline/lanes/bands.ts';
 import { lesson } from '../kit/lesson.ts';
 import { last, emits, type Event, type Match } from '../kit/story/events.ts';
 import { expiredSessions } from '../kit/outcome/sessions.ts';

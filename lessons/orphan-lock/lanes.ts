@@ -1,15 +1,15 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Arrow, Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { Arrow, Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { queueOf } from '../../core/analysis/facts/holdings.ts';
 import { placesOf, recoveryOf } from '../../core/analysis/facts/lock-queue.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { during, ground, inTurn, type Look, isIn } from '../../core/pictures/frame/figure/spans.ts';
+import { during, ground, inTurn, type Look, isIn } from '../../core/pictures/timeline/spans.ts';
 import { textOf, fieldOf } from '../../core/trace/fields.ts';
-import { nobodyGetsIt } from '../../core/pictures/lanes/bands.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
-import { statesOf, markOf, stopAt } from '../../core/pictures/lanes/states.ts';
+import { nobodyGetsIt } from '../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
+import { statesOf, markOf, stopAt } from '../../core/pictures/timeline/lanes/states.ts';
 
 /** A place that is cleared within this time was never left empty. */
 const soonMs = 500;

@@ -7,7 +7,7 @@ import { kazooLockHolder, lockHolder, resource, stayingConnected } from '../../c
 import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, last, type Match } from '../kit/story/events.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
 import { stuckInLine, handover } from '../kit/outcome/locks.ts';
 import { waitersServed } from '../kit/outcome/work.ts';
 import { bosWait, bosZnode, place, stuck, waiter, withRestart } from './lanes.ts';

@@ -1,11 +1,11 @@
 import { recordOf } from '../kit/outcome/note.ts';
-import type { Arrow, Mark } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { Arrow, Mark } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { type Step, stepsOf, stepsInto } from '../../core/analysis/facts/steps.ts';
 import { stockChangesOf } from '../../core/analysis/facts/stock.ts';
-import { type LookChange, ground, inTurn, type Look, blank } from '../../core/pictures/frame/figure/spans.ts';
+import { type LookChange, ground, inTurn, type Look, blank } from '../../core/pictures/timeline/spans.ts';
 import { nameOf } from '../../core/text/names.ts';
-import { arrowsOf, type Message } from '../../core/pictures/lanes/messages.ts';
+import { arrowsOf, type Message } from '../../core/pictures/timeline/lanes/messages.ts';
 import { bookLost, delivered } from './checks.ts';
 
 /** A customer's order. Paying for a book that isn't there is harm, and so is being refused one that is. */

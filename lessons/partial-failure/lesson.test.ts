@@ -5,7 +5,7 @@ import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw } from '../kit/run.ts';
 import { booksAddUp } from './checks.ts';
 import { stageFor } from '../kit/stage.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import lesson from './lesson.ts';
 
 /** The labels in a lane, each with its tone. */

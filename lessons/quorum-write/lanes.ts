@@ -1,6 +1,6 @@
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
-import { blank, ground, inTurn, type LookChange } from '../../core/pictures/frame/figure/spans.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
+import { blank, ground, inTurn, type LookChange } from '../../core/pictures/timeline/spans.ts';
 import { currency, failedIsUnseen, reader, readingIn } from './checks.ts';
 
 /** Bo's read, and the balance that it returns. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { stageSizes } from '../../core/pictures/frame/fixtures/picture-problems.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../core/pictures/frame/stage/plan.ts';
+import { stageSizes } from '../../core/pictures/fixtures/picture-problems.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../core/pictures/stage/paint/plan.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { stageFor } from '../kit/stage.ts';

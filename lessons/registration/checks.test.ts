@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { harmThroughout } from '../../core/pictures/frame/fixtures/harm-throughout.ts';
-import { entry, registration } from '../../core/pictures/lanes/session.ts';
+import { harmThroughout } from '../../core/pictures/fixtures/harm-throughout.ts';
+import { entry, registration } from '../../core/pictures/timeline/lanes/session.ts';
 import { registersOwnEntry } from './lesson.ts';
 import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
 import { foundInTheEnd } from '../../core/analysis/check/found-in-the-end.ts';
 import { stepsInto } from '../../core/analysis/facts/steps.ts';
 import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
-import { harms } from '../../core/pictures/lanes/bands.ts';
+import { harms } from '../../core/pictures/timeline/lanes/bands.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
-import { figureOf } from '../../core/pictures/frame/figure/figure-of.ts';
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
+import { figureOf } from '../../core/pictures/timeline/figure-of.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
 import { serviceRun } from '../kit/fixtures/service-run.ts';
 
 const looks: Line = ['client/lookup', 'notified', 'looking'];

@@ -1,12 +1,12 @@
 import { claimsOf } from '../../core/analysis/facts/claims.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { actsOf, hasLeft } from '../../core/analysis/facts/programs.ts';
-import type { Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
-import { during } from '../../core/pictures/frame/figure/spans.ts';
-import { owned, silencesOf } from '../../core/pictures/lanes/lock.ts';
-import { programLane, watchArrows } from '../../core/pictures/lanes/programs.ts';
-import { statesOf } from '../../core/pictures/lanes/states.ts';
+import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
+import { during } from '../../core/pictures/timeline/spans.ts';
+import { owned, silencesOf } from '../../core/pictures/timeline/lanes/lock.ts';
+import { programLane, watchArrows } from '../../core/pictures/timeline/lanes/programs.ts';
+import { statesOf } from '../../core/pictures/timeline/lanes/states.ts';
 
 /** It is harm if the entry ends up missing while Ana runs, or there while she is dead. */
 const entry: LaneOf = (run) => {

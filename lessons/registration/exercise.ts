@@ -3,7 +3,7 @@ import { foundInTheEnd } from '../../core/analysis/check/found-in-the-end.ts';
 import { faultRecordsOf } from '../../core/analysis/facts/faults.ts';
 import { actsOf, hasLeft, placeAt } from '../../core/analysis/facts/programs.ts';
 import { znodesOf } from '../../core/analysis/facts/znodes.ts';
-import { harms } from '../../core/pictures/lanes/bands.ts';
+import { harms } from '../../core/pictures/timeline/lanes/bands.ts';
 import { cutOff } from '../../core/simulator/scenario/faults.ts';
 import type { GoalFailure } from '../../core/analysis/search/opponent.ts';
 import {

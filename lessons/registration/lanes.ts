@@ -1,11 +1,11 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Band } from '../../core/pictures/frame/figure/figure.ts';
-import type { BandOf } from '../../core/pictures/frame/figure/run.ts';
+import type { Band } from '../../core/pictures/timeline/figure.ts';
+import type { BandOf } from '../../core/pictures/timeline/run-view.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { listingsOf } from '../../core/analysis/facts/holdings.ts';
 import { noticeableMs } from '../../core/analysis/facts/overlaps.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { entry, registration } from '../../core/pictures/lanes/session.ts';
+import { entry, registration } from '../../core/pictures/timeline/lanes/session.ts';
 
 /** The story speaks of a znode that clients find, and of no list. */
 export const anasZnode = amendLane(entry('ana', 'Ana’s znode', 'entry', 'new-ana'), ({ spans }) => ({

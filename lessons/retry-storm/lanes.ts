@@ -1,9 +1,9 @@
 import { bisect } from '../../core/collections/bisect.ts';
 import { numberOf } from '../../core/trace/fields.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { callsTo } from '../../core/analysis/facts/calls.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import { ground, inTurn } from '../../core/pictures/frame/figure/spans.ts';
+import { ground, inTurn } from '../../core/pictures/timeline/spans.ts';
 import { loadSeconds } from '../../core/pictures/drawings/cascade/data.ts';
 
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { callsTo } from '../../core/analysis/facts/calls.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
 import { formatCount } from '../../core/text/count.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';

@@ -1,6 +1,6 @@
 import { reached } from '../../core/analysis/check/verdict.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { askerLane, calls, tries } from '../../core/pictures/lanes/calls.ts';
+import { askerLane, calls, tries } from '../../core/pictures/timeline/lanes/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
 import { behindRetries, type Retries } from '../../core/simulator/cast/retries.ts';

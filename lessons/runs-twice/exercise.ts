@@ -1,6 +1,6 @@
 import { claimsOf } from '../../core/analysis/facts/claims.ts';
 import { actsOf } from '../../core/analysis/facts/programs.ts';
-import { chargedOrders, claimedLock, programLane } from '../../core/pictures/lanes/programs.ts';
+import { chargedOrders, claimedLock, programLane } from '../../core/pictures/timeline/lanes/programs.ts';
 import { freezesOf, killsOf } from '../../core/analysis/search/strikes.ts';
 import { counted } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';

@@ -1,11 +1,11 @@
 import { amendLane } from '../kit/amend-lane.ts';
 import { isComplete, effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
-import type { Arrow, Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
-import { ground, inTurn, type LookChange } from '../../core/pictures/frame/figure/spans.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
-import { stopsAt } from '../../core/pictures/lanes/states.ts';
+import type { Arrow, Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
+import { ground, inTurn, type LookChange } from '../../core/pictures/timeline/spans.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
+import { stopsAt } from '../../core/pictures/timeline/lanes/states.ts';
 import { billingRequestsIn, billsIn, customers } from './checks.ts';
 
 /** A replica and the lock: when its job is due, and why it skips it. */

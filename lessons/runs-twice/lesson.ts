@@ -11,7 +11,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import { elector } from '../../core/simulator/cast/elections.ts';
 import { sessionActor } from '../../core/simulator/cast/session.ts';
 import { choice, ms } from '../kit/knobs.ts';
-import { lock } from '../../core/pictures/lanes/lock.ts';
+import { lock } from '../../core/pictures/timeline/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
 import { emits, enters, last } from '../kit/story/events.ts';
 import { luck } from '../kit/outcome/work.ts';

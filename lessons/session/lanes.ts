@@ -1,13 +1,13 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { sessionRecordsOf } from '../../core/analysis/facts/sessions.ts';
 import { effectsIn, stepsOf, type Interval } from '../../core/analysis/facts/steps.ts';
-import { during, inTurn, isIn } from '../../core/pictures/frame/figure/spans.ts';
-import { connection, session } from '../../core/pictures/lanes/session.ts';
-import { statesOf } from '../../core/pictures/lanes/states.ts';
-import { owned } from '../../core/pictures/lanes/lock.ts';
+import { during, inTurn, isIn } from '../../core/pictures/timeline/spans.ts';
+import { connection, session } from '../../core/pictures/timeline/lanes/session.ts';
+import { statesOf } from '../../core/pictures/timeline/lanes/states.ts';
+import { owned } from '../../core/pictures/timeline/lanes/lock.ts';
 import { listingsOf } from '../../core/analysis/facts/holdings.ts';
 import { lossesWhileSending } from './kazoo.ts';
 

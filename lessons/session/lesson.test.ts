@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sessionRecordsOf } from '../../core/analysis/facts/sessions.ts';
 import { stepsInto } from '../../core/analysis/facts/steps.ts';
-import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
+import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { drawForStory } from '../kit/run.ts';

@@ -1,7 +1,7 @@
 import { foundInTheEnd, registeredInVain } from '../../core/analysis/check/found-in-the-end.ts';
 import { reached, didNotHappen, type Finding } from '../../core/analysis/check/verdict.ts';
 import { entered, isComplete, stepsOf, effectsIn, endMsOf, stepsWith } from '../../core/analysis/facts/steps.ts';
-import { network } from '../../core/pictures/lanes/session.ts';
+import { network } from '../../core/pictures/timeline/lanes/session.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { cutOff } from '../../core/simulator/scenario/faults.ts';

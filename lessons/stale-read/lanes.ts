@@ -1,17 +1,17 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { LaneOf, RunView, BandOf } from '../../core/pictures/frame/figure/run.ts';
+import type { LaneOf, RunView, BandOf } from '../../core/pictures/timeline/run-view.ts';
 import { type RequestInterval, requestsIn } from '../../core/analysis/facts/calls.ts';
 import { intersect } from '../../core/analysis/facts/intervals.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import { bandsAt } from '../../core/pictures/lanes/bands.ts';
+import { bandsAt } from '../../core/pictures/timeline/lanes/bands.ts';
 import type { RecordOf } from '../../core/trace/record.ts';
-import { type LookChange, during, ground, inTurn, type Look, blank } from '../../core/pictures/frame/figure/spans.ts';
+import { type LookChange, during, ground, inTurn, type Look, blank } from '../../core/pictures/timeline/spans.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
-import { wordsFor } from '../../core/pictures/frame/reading/words.ts';
+import { wordsFor } from '../../core/pictures/words/state-words.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
-import type { Arrow } from '../../core/pictures/frame/figure/figure.ts';
-import { arrowOf, arrowsOf } from '../../core/pictures/lanes/messages.ts';
+import type { Arrow } from '../../core/pictures/timeline/figure.ts';
+import { arrowOf, arrowsOf } from '../../core/pictures/timeline/lanes/messages.ts';
 import { type Known, knownIn } from './checks.ts';
 
 export const path = '/order';

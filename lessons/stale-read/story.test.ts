@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { pacingOf } from '../../core/pictures/frame/stage/pacing.ts';
+import { pacingOf } from '../../core/pictures/stage/paint/pacing.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { takeOf } from '../kit/source/finished/take.ts';
 import { storyOf } from '../kit/story/story-of.ts';

@@ -1,10 +1,10 @@
-import type { Mark, Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { Mark, Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { requestsIn, isAnswered } from '../../core/analysis/facts/calls.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
-import { during, ground, inTurn } from '../../core/pictures/frame/figure/spans.ts';
+import { during, ground, inTurn } from '../../core/pictures/timeline/spans.ts';
 import { textOf } from '../../core/trace/fields.ts';
-import { statesOf } from '../../core/pictures/lanes/states.ts';
+import { statesOf } from '../../core/pictures/timeline/lanes/states.ts';
 import { shop } from './checks.ts';
 
 /** A thin row for each worker: green while it works, blue while it asks ZooKeeper, and amber while it sleeps or waits. */

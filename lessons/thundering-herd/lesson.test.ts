@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { callsOf } from '../../core/analysis/facts/calls.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import { boxesOfKind } from '../../core/pictures/stage/paint/scene.ts';
+import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw } from '../kit/run.ts';

@@ -1,8 +1,8 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { callsTo } from '../../core/analysis/facts/calls.ts';
-import { callers } from '../../core/pictures/lanes/callers.ts';
+import { callers } from '../../core/pictures/timeline/lanes/callers.ts';
 import { named } from '../../core/simulator/cast/groups.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
 import { counted } from '../../core/text/count.ts';

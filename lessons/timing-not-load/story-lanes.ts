@@ -1,7 +1,7 @@
 import { inRows } from '../../core/analysis/facts/rows.ts';
 import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
-import type { Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
+import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { counted } from '../../core/text/count.ts';
 import { throttledCalls } from './checks.ts';
 import { deathMs, isSlowed, servedCalls } from './readings.ts';

@@ -1,8 +1,8 @@
 import { grantsOf } from '../../core/analysis/facts/holdings.ts';
 import { actsOf, hasLeft, jobsOf, type ProgramJob } from '../../core/analysis/facts/programs.ts';
 import { writesOf } from '../../core/analysis/facts/writes.ts';
-import { claimedLock, programLane } from '../../core/pictures/lanes/programs.ts';
-import { stored } from '../../core/pictures/lanes/stored.ts';
+import { claimedLock, programLane } from '../../core/pictures/timeline/lanes/programs.ts';
+import { stored } from '../../core/pictures/timeline/lanes/stored.ts';
 import { partiesOf } from '../../core/simulator/scenario/faults.ts';
 import type { GoalFailure } from '../../core/analysis/search/opponent.ts';
 import { durationOf, freezesOf } from '../../core/analysis/search/strikes.ts';

@@ -1,8 +1,8 @@
 import { writesOf } from '../../core/analysis/facts/writes.ts';
-import type { LaneOf } from '../../core/pictures/frame/figure/run.ts';
-import type { Span } from '../../core/pictures/frame/figure/figure.ts';
-import { blank, inTurn, type Look } from '../../core/pictures/frame/figure/spans.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
+import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
+import type { Span } from '../../core/pictures/timeline/figure.ts';
+import { blank, inTurn, type Look } from '../../core/pictures/timeline/spans.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 
 /** Whether a worker waits, holds the lock or only believes so. */

@@ -1,10 +1,10 @@
 import { beliefsApart } from '../../core/analysis/check/mutual-exclusion.ts';
 import { fencingTokensGrow, writesInOrder } from '../../core/analysis/check/writes-in-order.ts';
 import { reached } from '../../core/analysis/check/verdict.ts';
-import { bothHold } from '../../core/pictures/lanes/bands.ts';
-import { beliefs } from '../../core/pictures/lanes/beliefs.ts';
-import { lock } from '../../core/pictures/lanes/lock.ts';
-import { stored } from '../../core/pictures/lanes/stored.ts';
+import { bothHold } from '../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
+import { lock } from '../../core/pictures/timeline/lanes/lock.ts';
+import { stored } from '../../core/pictures/timeline/lanes/stored.ts';
 import type { LockHolderInput } from '../../core/machines/lock/holder.ts';
 import { cutOff } from '../../core/simulator/scenario/faults.ts';
 import { sessionActor } from '../../core/simulator/cast/session.ts';

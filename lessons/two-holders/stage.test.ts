@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../core/pictures/frame/stage/plan.ts';
-import { boxesOfKind } from '../../core/pictures/frame/stage/scene.ts';
-import type { PartOf } from '../../core/pictures/frame/stage/stage.ts';
-import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../core/pictures/stage/paint/plan.ts';
+import { boxesOfKind } from '../../core/pictures/stage/paint/scene.ts';
+import type { PartOf } from '../../core/pictures/stage/stage.ts';
+import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
 import { stageInLesson } from '../kit/exercise/stage.ts';
 import { exerciseFigure } from '../kit/exercise/views.ts';
 import { firstAttack } from '../kit/fixtures/first-attack.ts';

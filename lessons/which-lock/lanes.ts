@@ -1,12 +1,12 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Arrow, Span } from '../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf, RunView } from '../../core/pictures/frame/figure/run.ts';
+import type { Arrow, Span } from '../../core/pictures/timeline/figure.ts';
+import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { stepsOf, type Interval } from '../../core/analysis/facts/steps.ts';
 import { isLate } from '../../core/analysis/facts/writes.ts';
-import { ground, inTurn, isIn, blank, type Look } from '../../core/pictures/frame/figure/spans.ts';
+import { ground, inTurn, isIn, blank, type Look } from '../../core/pictures/timeline/spans.ts';
 import { nameOf } from '../../core/text/names.ts';
-import { crossAt, statesOf } from '../../core/pictures/lanes/states.ts';
+import { crossAt, statesOf } from '../../core/pictures/timeline/lanes/states.ts';
 import { inWords } from '../kit/outcome/note.ts';
 import type { ServiceLock } from './cast.ts';
 import { historiesOf, type History, workTimesOut } from './history.ts';

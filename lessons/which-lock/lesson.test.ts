@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PanelBox } from '../../core/pictures/frame/stage/stage.ts';
-import { instantAt, valueAt } from '../../core/pictures/frame/stage/track.ts';
+import type { PanelBox } from '../../core/pictures/stage/stage.ts';
+import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
 import { usualPreset } from '../../core/machines/lock-service/presets.ts';
 import measured from '../extras/services/measured.json' with { type: 'json' };
 import { runOf } from '../kit/fixtures/means.ts';

@@ -1,4 +1,4 @@
-import type { Instant } from '../../core/pictures/frame/stage/track.ts';
+import type { Instant } from '../../core/pictures/stage/track.ts';
 
 /**
  * A frozen copy of how release 79a3ab71 ran a text and cut it into steps, since its links hold a step's number.

@@ -1,5 +1,5 @@
 /** Links that carry a text, and perhaps an instant of its run: `write.html#text=ana+takes+%2Flock&at=2000&record=57`. */
-import type { Instant } from '../../core/pictures/frame/stage/track.ts';
+import type { Instant } from '../../core/pictures/stage/track.ts';
 
 /** Where the debugger opens. `step` counts from 1, as release 79a3ab71 numbered the steps; only its links have one. */
 export type TextPlace = Instant | { step: number } | { goal: 'start' | 'failure' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Flight, Flights } from '../../core/pictures/frame/views/messages.ts';
+import type { Flight, Flights } from '../../core/pictures/debugger/messages.ts';
 import { parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { fork, justAfter } from './decisions.ts';
 

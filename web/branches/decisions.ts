@@ -1,5 +1,5 @@
 import { formatDuration } from '../../core/text/duration.ts';
-import { flightNamed, type Flight, type Flights } from '../../core/pictures/frame/views/messages.ts';
+import { flightNamed, type Flight, type Flights } from '../../core/pictures/debugger/messages.ts';
 import { whoIs } from '../../core/text/names.ts';
 import { longestPlayMs, timeOf, type Decision } from '../../core/simulator/scenario/decision.ts';
 import {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { divergenceOf } from '../../core/pictures/frame/branches/divergence.ts';
-import type { Flight } from '../../core/pictures/frame/views/messages.ts';
-import { indexWithMoments, type NarratedIndex } from '../../core/pictures/frame/narration/moments.ts';
+import { divergenceOf } from '../../core/pictures/debugger/divergence.ts';
+import type { Flight } from '../../core/pictures/debugger/messages.ts';
+import { indexWithMoments, type NarratedIndex } from '../../core/pictures/debugger/moments.ts';
 import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { burstRun } from '../../core/pictures/frame/fixtures/lock-run.ts';
-import { indexTrace } from '../../core/pictures/frame/trace-index.ts';
+import { burstRun } from '../../core/pictures/fixtures/lock-run.ts';
+import { indexTrace } from '../../core/pictures/debugger/trace-index.ts';
 import { formatDecision, parseDecision } from '../../core/simulator/scenario/decision.ts';
 import { lessons } from '../../lessons/index.ts';
 import { endingAt, lastChange, describeDecision, describeDecisions } from './decisions.ts';

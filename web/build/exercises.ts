@@ -1,6 +1,6 @@
 import guest from 'virtual:guest';
 import { openNodeSandbox } from '../../core/node/sandbox.ts';
-import type { StoryScene } from '../../core/pictures/stage/cast.ts';
+import type { StoryScene } from '../../core/pictures/stage/read/cast.ts';
 import { exercises } from '../../lessons/exercises.ts';
 import { lessons } from '../../lessons/index.ts';
 import { attackOn } from '../../lessons/kit/exercise/attack.ts';

@@ -1,5 +1,5 @@
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import { svgContent } from '../../core/pictures/frame/figure/timeline-svg.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';

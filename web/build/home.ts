@@ -1,5 +1,5 @@
 /** The home page's parts. It runs no lesson, so that the dev server can show it at once. */
-import { stageLooks } from '../../core/pictures/frame/stage/looks.ts';
+import { stageLooks } from '../../core/pictures/stage/paint/looks.ts';
 import { withUnbrokenTimes } from '../../core/text/count.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { type Chapter, chapters, type PathStep, pathSteps, rulesPageOf, stepsIn } from '../../lessons/extras/path.ts';

@@ -1,6 +1,6 @@
 /** The runs and figures that several pages show. Each is simulated once and cached. */
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import { withLanes } from '../../core/pictures/frame/figure/with-lanes.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import { withLanes } from '../../core/pictures/timeline/with-lanes.ts';
 import { run } from '../../core/authoring/language/index.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';

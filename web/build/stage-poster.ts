@@ -1,8 +1,8 @@
 import { painterOf } from '../../core/pictures/drawings/painters.ts';
-import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { type LivePosition, momentOf, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { type LivePosition, momentOf, type StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
 import { responsiveSvg, toHtml } from '../html.ts';
 import { fitStage } from '../player/fit-stage.ts';
 import { shapesSvg } from '../stage/shapes-svg.ts';

@@ -1,11 +1,11 @@
 /** `NAME-card.svg`: the picture on a card. Pages fetch it when the card comes into view: see `web/site/thumbnail.ts`. */
 import { painterOf } from '../../core/pictures/drawings/painters.ts';
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
-import { svgContent } from '../../core/pictures/frame/figure/timeline-svg.ts';
-import { pacingOf } from '../../core/pictures/frame/stage/pacing.ts';
-import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-import { captionRoom, type StageSize } from '../../core/pictures/frame/stage/plan.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Shape } from '../../core/pictures/shapes/shape.ts';
+import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
+import { pacingOf } from '../../core/pictures/stage/paint/pacing.ts';
+import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+import { captionRoom, type StageSize } from '../../core/pictures/stage/paint/plan.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';

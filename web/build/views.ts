@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { lessonRun } from '../../core/embedding/fence/lesson-run.ts';
-import { runViews } from '../../core/pictures/frame/views/view.ts';
+import { runViews } from '../../core/pictures/views/view.ts';
 import { drawEnding } from '../../core/node/views/ending.ts';
 import { catalog, readFigureText, storyBeats } from '../../core/node/views/package-data.ts';
 import { decodeText } from '../../core/text/decode.ts';

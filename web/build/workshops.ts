@@ -1,8 +1,8 @@
 /** Each ready course's plan for a workshop and its summary. Questions, answers, closing sentences and fixes come from the stories. */
 import { readFileSync } from 'node:fs';
 import { Marked } from 'marked';
-import { listingsOf } from '../../core/pictures/stage/code-box.ts';
-import type { DiffLine } from '../../core/pictures/stage/code/changes.ts';
+import { listingsOf } from '../../core/pictures/stage/read/code-box.ts';
+import type { DiffLine } from '../../core/pictures/stage/read/code/changes.ts';
 import { type ReadyCourse, readyCourses, type WorkshopLesson, workshopMinutes } from '../../lessons/extras/courses.ts';
 import { game } from '../../lessons/extras/gateway/rules.ts';
 import { lessons } from '../../lessons/index.ts';

@@ -2,12 +2,12 @@
   A run's figure with the cursor. Pressing a participant's bar opens its menu; pressing elsewhere moves the cursor.
 -->
 <script lang="ts">
-  import { notesHeight } from '../../core/pictures/frame/figure/plan-notes.ts';
+  import { notesHeight } from '../../core/pictures/timeline/plan-notes.ts';
   import type { ComponentProps } from 'svelte';
-  import { xOf } from '../../core/pictures/frame/figure/axis.ts';
-  import type { Lane } from '../../core/pictures/frame/figure/figure.ts';
-  import { planOf } from '../../core/pictures/frame/figure/plan.ts';
-  import { textWidth } from '../../core/pictures/frame/figure/shape.ts';
+  import { xOf } from '../../core/pictures/timeline/axis.ts';
+  import type { Lane } from '../../core/pictures/timeline/figure.ts';
+  import { planOf } from '../../core/pictures/timeline/plan.ts';
+  import { textWidth } from '../../core/pictures/shapes/shape.ts';
   import Figure from '../figure/Figure.svelte';
   import type { Cursor } from './cursor.svelte.ts';
   import { stepOf } from './what-if/options.ts';

@@ -1,6 +1,6 @@
 <!-- The steps as a message sequence chart, with time running downwards. -->
 <script lang="ts">
-  import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+  import type { Stage } from '../../core/pictures/stage/stage.ts';
   import { stepTime } from '../../core/text/duration.ts';
   import { keepInView } from './keep-in-view.ts';
   import { hasNote, type StepArrow, stepArrowsOf } from './step-arrows.ts';

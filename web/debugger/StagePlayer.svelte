@@ -1,13 +1,13 @@
 <!-- The stage with the transport, the step's sentence and the strip. It fills its parent. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-  import { hasChart } from '../../core/pictures/frame/stage/has-chart.ts';
-  import { stageLooks } from '../../core/pictures/frame/stage/looks.ts';
-  import { cardInFocus } from '../../core/pictures/frame/stage/picture.ts';
-  import { hasHappened } from '../../core/pictures/frame/stage/track.ts';
-  import { figureStrip } from '../../core/pictures/frame/strip/figure-strip.ts';
-  import { compactHeight } from '../../core/pictures/frame/strip/plan-strip.ts';
+  import type { Figure } from '../../core/pictures/timeline/figure.ts';
+  import { hasChart } from '../../core/pictures/stage/has-chart.ts';
+  import { stageLooks } from '../../core/pictures/stage/paint/looks.ts';
+  import { cardInFocus } from '../../core/pictures/stage/paint/picture.ts';
+  import { hasHappened } from '../../core/pictures/stage/track.ts';
+  import { figureStrip } from '../../core/pictures/strip/figure-strip.ts';
+  import { compactHeight } from '../../core/pictures/strip/plan-strip.ts';
   import type { Cursor } from './cursor.svelte.ts';
   import { handlePlayerKey } from '../player/keys.ts';
   import Strip from '../player/Strip.svelte';

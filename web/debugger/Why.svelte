@@ -1,6 +1,6 @@
 <!-- A record's causes, starting at the root cause, and its direct effects. Each line jumps to its instant. -->
 <script lang="ts">
-  import type { Chain } from '../../core/pictures/frame/narration/why.ts';
+  import type { Chain } from '../../core/pictures/stage/why.ts';
 
   interface Props {
     chain: Chain;

@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
-import type { StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
-import type { Instant } from '../../core/pictures/frame/stage/track.ts';
+import type { StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
+import type { Instant } from '../../core/pictures/stage/track.ts';
 import { Player } from '../player/player.svelte.ts';
 import type { RunEvent } from '../player/run-source.ts';
 import { SteppedRun } from './stepped-run.ts';

@@ -1,6 +1,6 @@
-import { chainOf } from '../../core/pictures/frame/narration/why.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
-import type { DebuggedRun } from '../../core/pictures/stage/debugged-run.ts';
+import { chainOf } from '../../core/pictures/stage/why.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
+import type { DebuggedRun } from '../../core/pictures/debugger/debugged-run.ts';
 import { Cursor } from './cursor.svelte.ts';
 
 export type ViewName = 'stage' | 'timeline' | 'messages' | 'steps';

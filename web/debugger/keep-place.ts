@@ -1,6 +1,6 @@
 /** Where the cursor goes when the stage is replaced by that of a changed run. */
-import { positionAt, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-import type { Stage, StageStep } from '../../core/pictures/frame/stage/stage.ts';
+import { positionAt, type StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+import type { Stage, StageStep } from '../../core/pictures/stage/stage.ts';
 
 /** After a fault, the cursor stays at its time: on the same step, or on the one that loses the message that it showed. */
 export function placeAfterFault(before: Stage, position: StagePosition, after: Stage): StagePosition {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PanelBox, StageMessage, StageStep } from '../../core/pictures/frame/stage/stage.ts';
+import type { PanelBox, StageMessage, StageStep } from '../../core/pictures/stage/stage.ts';
 import { run } from '../../core/authoring/language/index.ts';
 import { stageOfText } from '../../core/authoring/language/stage.ts';
 import { stepArrowsOf } from './step-arrows.ts';

@@ -1,4 +1,4 @@
-import type { Stage, StageMessage, StageStep } from '../../core/pictures/frame/stage/stage.ts';
+import type { Stage, StageMessage, StageStep } from '../../core/pictures/stage/stage.ts';
 
 /** The debugger's list of messages: a column for each box that sends or receives, and a row for each step. */
 export interface StepArrows {

@@ -1,6 +1,6 @@
-import { positionAt, type StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
-import { hasHappened } from '../../core/pictures/frame/stage/track.ts';
+import { positionAt, type StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
+import { hasHappened } from '../../core/pictures/stage/track.ts';
 import { FinishedRun } from '../player/finished-run.ts';
 import type { RunEvent, RunFrame } from '../player/run-source.ts';
 

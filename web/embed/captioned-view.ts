@@ -1,4 +1,4 @@
-import type { ViewSteps } from '../../core/pictures/frame/views/view.ts';
+import type { ViewSteps } from '../../core/pictures/views/view.ts';
 import type { TimelinePainter } from '../../core/pictures/views/timeline.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 

@@ -1,4 +1,4 @@
-import { type DrawingSize, svgInPage } from '../../core/pictures/frame/figure/in-page.ts';
+import { type DrawingSize, svgInPage } from '../../core/pictures/shapes/in-page.ts';
 import { make } from '../../core/embedding/stepper/make.ts';
 import { addStepper, nodeOf, stepperStyles } from '../../core/embedding/stepper/stepper.ts';
 import type { TimelinePainter } from '../../core/pictures/views/timeline.ts';

@@ -1,8 +1,8 @@
-import { extraHeight, notesHeight } from '../../core/pictures/frame/figure/plan-notes.ts';
-import { svgContent } from '../../core/pictures/frame/figure/timeline-svg.ts';
+import { extraHeight, notesHeight } from '../../core/pictures/timeline/plan-notes.ts';
+import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { make } from '../../core/embedding/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
 import type { Stop, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
 import type { StopList } from '../../lessons/kit/element/attributes.ts';
 import { keepRoom, type PictureNeeds } from './keep-room.ts';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { readFence } from '../../core/embedding/fence/read-spec.ts';
-import { timelineDrawing } from '../../core/pictures/frame/figure/timeline-drawing.ts';
-import { svgInPage } from '../../core/pictures/frame/figure/in-page.ts';
+import { timelineDrawing } from '../../core/pictures/timeline/timeline-drawing.ts';
+import { svgInPage } from '../../core/pictures/shapes/in-page.ts';
 import { captionOf, checkFigure } from '../../core/node/docs/check-figure.ts';
 import type { CaptionedView } from './captioned-view.ts';
 import { prebuiltTimeline, type TimelineFile } from './prebuilt-timeline.ts';

@@ -1,6 +1,6 @@
 import { captionFrom, type FenceSpec, harmExpectation } from '../../core/embedding/fence/figure-spec.ts';
-import type { SteppedInput } from '../../core/pictures/frame/views/stops.ts';
-import { timeWithin } from '../../core/pictures/frame/views/view.ts';
+import type { SteppedInput } from '../../core/pictures/views/stops.ts';
+import { timeWithin } from '../../core/pictures/views/view.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { timeIn } from '../../core/trace/time-in.ts';
 import { showTimeline, type TimelinePainter } from '../../core/pictures/views/timeline.ts';

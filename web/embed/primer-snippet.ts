@@ -1,5 +1,5 @@
-import { svgFile } from '../../core/pictures/frame/figure/in-page.ts';
-import { markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import { svgFile } from '../../core/pictures/shapes/in-page.ts';
+import { markupOf } from '../../core/pictures/shapes/svg.ts';
 import { formatDecision } from '../../core/simulator/scenario/decision.ts';
 import { withoutStory } from '../../lessons/kit/source/open/bare-beat.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';

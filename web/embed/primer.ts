@@ -1,6 +1,6 @@
 import { mount, unmount } from 'svelte';
 import components from 'virtual:embedded-styles';
-import { stageLooks } from '../../core/pictures/frame/stage/looks.ts';
+import { stageLooks } from '../../core/pictures/stage/paint/looks.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
 import { requestedBeat } from '../../lessons/kit/element/primer-attributes.ts';

@@ -1,6 +1,6 @@
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import { elementsOf } from '../../core/pictures/frame/figure/timeline-svg.ts';
-import { markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import { elementsOf } from '../../core/pictures/timeline/timeline-svg.ts';
+import { markupOf } from '../../core/pictures/shapes/svg.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import { requestFor } from '../../lessons/kit/choose.ts';
 import { formatAddress, type RunAddress } from '../address/address.ts';

@@ -1,5 +1,5 @@
 import files, { looks, parts } from 'zootrope:figures';
-import { timelineDrawing } from '../../core/pictures/frame/figure/timeline-drawing.ts';
+import { timelineDrawing } from '../../core/pictures/timeline/timeline-drawing.ts';
 import type { FigureRun } from '../../lessons/kit/element/lesson-figures.ts';
 import tokens from '../style/tokens.css?inline';
 import { stopsFor, isFenced, isPrebuilt, ownText, type AttributeReader } from '../../lessons/kit/element/attributes.ts';

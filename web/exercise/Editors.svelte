@@ -1,8 +1,8 @@
 <!-- An exercise's editors. They follow the run: who is at which line, where the fault strikes, and which line does the harm. -->
 <script lang="ts">
-  import { initialOf } from '../../core/pictures/frame/stage/pen.ts';
-  import { momentOf } from '../../core/pictures/frame/stage/playback.ts';
-  import { valueAt } from '../../core/pictures/frame/stage/track.ts';
+  import { initialOf } from '../../core/pictures/stage/paint/pen.ts';
+  import { momentOf } from '../../core/pictures/stage/paint/playback.ts';
+  import { valueAt } from '../../core/pictures/stage/track.ts';
   import type { CodeAttempts } from './attempts.svelte.ts';
   import Editor from './Editor.svelte';
 

@@ -1,5 +1,5 @@
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
-import { valueAt } from '../../core/pictures/frame/stage/track.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
+import { valueAt } from '../../core/pictures/stage/track.ts';
 
 /** Enough for a message to be sent and to arrive. */
 const stepsBeforeHarm = 2;

@@ -1,6 +1,6 @@
 /** What the page shows of a reader's code. The build makes it for the start and the edits, and the worker for anything else. */
-import type { StoryScene } from '../../core/pictures/stage/cast.ts';
-import type { DebuggedRun } from '../../core/pictures/stage/debugged-run.ts';
+import type { StoryScene } from '../../core/pictures/stage/read/cast.ts';
+import type { DebuggedRun } from '../../core/pictures/debugger/debugged-run.ts';
 import type { RunPlan } from '../../core/analysis/search/opponent.ts';
 import type { ProgramSource } from '../../core/trace/record.ts';
 import type { ExerciseTask } from '../../lessons/kit/exercise/exercise.ts';

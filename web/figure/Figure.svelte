@@ -1,9 +1,9 @@
 <!-- Draws a figure in the available space. All layout comes from `sheetOf`. -->
 <script lang="ts">
-  import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-  import { sheetOf } from '../../core/pictures/frame/figure/layout.ts';
-  import { looks } from '../../core/pictures/frame/figure/looks.ts';
-  import type { Room, DragGrip } from '../../core/pictures/frame/figure/plan.ts';
+  import type { Figure } from '../../core/pictures/timeline/figure.ts';
+  import { sheetOf } from '../../core/pictures/timeline/layout.ts';
+  import { looks } from '../../core/pictures/shapes/looks.ts';
+  import type { Room, DragGrip } from '../../core/pictures/timeline/plan.ts';
   import Shapes from './Shapes.svelte';
 
   interface Props extends Omit<Room, 'width' | 'height'> {

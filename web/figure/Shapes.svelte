@@ -2,7 +2,7 @@
 
 <!-- Paints shapes inside an <svg> whose style sheet has their looks. -->
 <script lang="ts">
-  import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
+  import type { Shape } from '../../core/pictures/shapes/shape.ts';
 
   const { shapes }: { shapes: readonly Shape[] } = $props();
 </script>

@@ -1,6 +1,6 @@
 <!-- Fills its parent with shapes that are drawn for its size. -->
 <script lang="ts">
-  import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
+  import type { Shape } from '../../core/pictures/shapes/shape.ts';
   import { createPainter } from '../stage/painter.ts';
 
   interface Props {

@@ -1,6 +1,6 @@
 <!-- Lets a box on the stage be dragged like the timeline's handle, which remains the control for the keyboard. -->
 <script lang="ts">
-  import type { Box } from '../../core/pictures/frame/figure/shape.ts';
+  import type { Box } from '../../core/pictures/shapes/shape.ts';
   import { snapped, type StripHandle } from './strip-frame.ts';
 
   interface Props {

@@ -1,6 +1,6 @@
-import type { ChartGraph } from '../../core/pictures/frame/chart/chart.ts';
-import { latestChange } from '../../core/pictures/frame/chart/live.ts';
-import { indexAt, instantAt } from '../../core/pictures/frame/stage/track.ts';
+import type { ChartGraph } from '../../core/pictures/statechart/chart.ts';
+import { latestChange } from '../../core/pictures/statechart/live.ts';
+import { indexAt, instantAt } from '../../core/pictures/stage/track.ts';
 import type { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 
 /** @returns a sentence about the latest change of state: the charted machine's, or else a box's, unless a process has stopped since. */

@@ -1,4 +1,4 @@
-import { liveStrip } from '../../core/pictures/frame/strip/live-strip.ts';
+import { liveStrip } from '../../core/pictures/strip/live-strip.ts';
 import { timeOf } from '../../core/simulator/scenario/decision.ts';
 import type { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import { newsOf } from './news.ts';

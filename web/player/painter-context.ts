@@ -1,6 +1,6 @@
 /** Hands the painter of a lesson's drawing from its page to all the stages in it. */
 import { getContext, setContext } from 'svelte';
-import type { DrawingPainter } from '../../core/pictures/frame/stage/scene.ts';
+import type { DrawingPainter } from '../../core/pictures/stage/paint/scene.ts';
 
 type PainterSource = () => DrawingPainter | undefined;
 

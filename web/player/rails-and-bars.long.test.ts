@@ -1,7 +1,7 @@
 /** Checks every lesson's rails and fifty-run bars against the runs that they stand for. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { textWidth } from '../../core/pictures/frame/figure/shape.ts';
+import { textWidth } from '../../core/pictures/shapes/shape.ts';
 import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { lessons } from '../../lessons/index.ts';
 import { meansFor } from '../../lessons/kit/fixtures/means.ts';

@@ -1,6 +1,6 @@
 /** The contract between the player and a run. `open-run.ts` simulates as it plays, and `finished-run.ts` replays a trace. */
-import type { LivePosition, StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-import type { Stage } from '../../core/pictures/frame/stage/stage.ts';
+import type { LivePosition, StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+import type { Stage } from '../../core/pictures/stage/stage.ts';
 import type { StripFrame } from './strip-frame.ts';
 
 /** What has happened to a run. These are the events of the player's machine. */

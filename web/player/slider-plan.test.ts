@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planStrip } from '../../core/pictures/frame/strip/plan-strip.ts';
+import { planStrip } from '../../core/pictures/strip/plan-strip.ts';
 import { controlRoom, sliderScale } from './slider-plan.ts';
 
 test.each([0, 2000])('a handle that counts from %i ms stands over its time', (originMs) => {

@@ -1,12 +1,7 @@
 /** Where a strip's handle and rails stand. */
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
-import { textWidth } from '../../core/pictures/frame/figure/shape.ts';
-import {
-  type ControlRoom,
-  narrowWidth,
-  type StripPlan,
-  twoLineWidth,
-} from '../../core/pictures/frame/strip/plan-strip.ts';
+import { textWidth } from '../../core/pictures/shapes/shape.ts';
+import { type ControlRoom, narrowWidth, type StripPlan, twoLineWidth } from '../../core/pictures/strip/plan-strip.ts';
 import type { StripControl, StripHandle } from './strip-frame.ts';
 
 export const handleHeight = 30;

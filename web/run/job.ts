@@ -1,6 +1,6 @@
 import type { Finding } from '../../core/analysis/check/verdict.ts';
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import type { DebuggedRun } from '../../core/pictures/stage/debugged-run.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { DebuggedRun } from '../../core/pictures/debugger/debugged-run.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';

@@ -1,9 +1,9 @@
 import { isComplete } from '../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../core/pictures/frame/figure/figure.ts';
-import { figureOf } from '../../core/pictures/frame/figure/figure-of.ts';
-import type { Words } from '../../core/pictures/frame/reading/words.ts';
+import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import { figureOf } from '../../core/pictures/timeline/figure-of.ts';
+import type { Words } from '../../core/pictures/words/state-words.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { debuggedRun } from '../../core/pictures/stage/debugged-run.ts';
+import { debuggedRun } from '../../core/pictures/debugger/debugged-run.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { editionOf, unknownTarget } from '../../lessons/kit/choose.ts';
@@ -20,7 +20,7 @@ import {
 } from '../../lessons/kit/run.ts';
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
-import { wordsOf } from '../../core/pictures/lanes/words-of.ts';
+import { wordsOf } from '../../core/pictures/timeline/lanes/words-of.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 

@@ -1,7 +1,7 @@
 <!-- Paints a chart, with the looks that the stage player has added. If it doesn't fit, it scrolls, and keeps its focus in view. -->
 <script lang="ts">
-  import type { ChartDrawing } from '../../core/pictures/frame/chart/draw-chart.ts';
-  import type { Box } from '../../core/pictures/frame/figure/shape.ts';
+  import type { ChartDrawing } from '../../core/pictures/statechart/draw-chart.ts';
+  import type { Box } from '../../core/pictures/shapes/shape.ts';
   import { createPainter } from './painter.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 <!-- The statechart of a box's machine, with every process that runs it. Fills its parent. -->
 <script lang="ts" module>
   import { charts } from 'zootrope:statecharts';
-  import type { Chart } from '../../core/pictures/frame/chart/chart.ts';
+  import type { Chart } from '../../core/pictures/statechart/chart.ts';
 
   /** By machine; null if it couldn't be loaded. */
   let loaded = $state.raw<Record<string, Chart | null>>({});
@@ -14,12 +14,12 @@
 </script>
 
 <script lang="ts">
-  import { currentCode } from '../../core/pictures/frame/chart/code.ts';
-  import { describeScene, machinesOf, newsOf, sceneOf, wordedFor } from '../../core/pictures/frame/chart/scene.ts';
-  import { drawChart } from '../../core/pictures/frame/chart/draw-chart.ts';
-  import { machineTitle } from '../../core/pictures/frame/chart/words.ts';
-  import type { Stage, StageMachine } from '../../core/pictures/frame/stage/stage.ts';
-  import type { Instant } from '../../core/pictures/frame/stage/track.ts';
+  import { currentCode } from '../../core/pictures/statechart/code.ts';
+  import { describeScene, machinesOf, newsOf, sceneOf, wordedFor } from '../../core/pictures/statechart/scene.ts';
+  import { drawChart } from '../../core/pictures/statechart/draw-chart.ts';
+  import { machineTitle } from '../../core/pictures/statechart/words.ts';
+  import type { Stage, StageMachine } from '../../core/pictures/stage/stage.ts';
+  import type { Instant } from '../../core/pictures/stage/track.ts';
   import type { StoryMoves } from '../../lessons/kit/story/story.ts';
   import ChartView from './ChartView.svelte';
   import WholeMachine from './WholeMachine.svelte';

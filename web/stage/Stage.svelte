@@ -1,11 +1,11 @@
 <!-- The debugger's stage, with its code and statechart, and buttons on its boxes and messages. It fills its parent. -->
 <script lang="ts">
-  import type { Box } from '../../core/pictures/frame/figure/shape.ts';
-  import { describeStage } from '../../core/pictures/frame/stage/describe.ts';
-  import { hasChart } from '../../core/pictures/frame/stage/has-chart.ts';
-  import { pictureOf } from '../../core/pictures/frame/stage/picture.ts';
-  import type { StagePosition } from '../../core/pictures/frame/stage/playback.ts';
-  import type { Stage, StageBox, StageMessage } from '../../core/pictures/frame/stage/stage.ts';
+  import type { Box } from '../../core/pictures/shapes/shape.ts';
+  import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
+  import { hasChart } from '../../core/pictures/stage/has-chart.ts';
+  import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
+  import type { StagePosition } from '../../core/pictures/stage/paint/playback.ts';
+  import type { Stage, StageBox, StageMessage } from '../../core/pictures/stage/stage.ts';
   import { fitStage } from '../player/fit-stage.ts';
   import { createPainter } from './painter.ts';
 

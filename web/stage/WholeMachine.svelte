@@ -1,9 +1,9 @@
 <!-- A dialog with every state and transition of a machine. -->
 <script lang="ts">
-  import type { Chart } from '../../core/pictures/frame/chart/chart.ts';
-  import { describeDiagram } from '../../core/pictures/frame/chart/diagram.ts';
-  import { drawDiagram } from '../../core/pictures/frame/chart/draw-diagram.ts';
-  import { machineTitle } from '../../core/pictures/frame/chart/words.ts';
+  import type { Chart } from '../../core/pictures/statechart/chart.ts';
+  import { describeDiagram } from '../../core/pictures/statechart/diagram.ts';
+  import { drawDiagram } from '../../core/pictures/statechart/draw-diagram.ts';
+  import { machineTitle } from '../../core/pictures/statechart/words.ts';
   import ChartView from './ChartView.svelte';
 
   interface Props {

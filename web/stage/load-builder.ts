@@ -1,4 +1,4 @@
-import type { DrawingBuilder } from '../../core/pictures/stage/drawing-builder.ts';
+import type { DrawingBuilder } from '../../core/pictures/stage/read/drawing-builder.ts';
 
 const builders = import.meta.glob<DrawingBuilder>('../../core/pictures/drawings/*/build.ts', { import: 'default' });
 

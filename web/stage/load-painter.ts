@@ -1,4 +1,4 @@
-import type { DrawingPainter } from '../../core/pictures/frame/stage/scene.ts';
+import type { DrawingPainter } from '../../core/pictures/stage/paint/scene.ts';
 
 const painters = import.meta.glob<DrawingPainter>('../../core/pictures/drawings/*/paint.ts', { import: 'default' });
 

@@ -1,6 +1,6 @@
 import type { Attachment } from 'svelte/attachments';
 import { groupBy } from '../../core/collections/group-by.ts';
-import { geometryOf, type Shape } from '../../core/pictures/frame/figure/shape.ts';
+import { geometryOf, type Shape } from '../../core/pictures/shapes/shape.ts';
 
 interface Painted {
   shape: Shape;

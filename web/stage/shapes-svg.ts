@@ -1,5 +1,5 @@
-import type { Shape } from '../../core/pictures/frame/figure/shape.ts';
-import { elementOf, markupOf } from '../../core/pictures/frame/figure/svg.ts';
+import type { Shape } from '../../core/pictures/shapes/shape.ts';
+import { elementOf, markupOf } from '../../core/pictures/shapes/svg.ts';
 
 /** @returns the content of an SVG, for a page that has `stageLooks`. */
 export function shapesSvg(shapes: readonly Shape[]): string {

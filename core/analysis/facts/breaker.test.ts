@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { breakerRun } from '../../pictures/frame/fixtures/breaker-run.ts';
-import { lockRun } from '../../pictures/frame/fixtures/lock-run.ts';
+import { breakerRun } from '../../pictures/fixtures/breaker-run.ts';
+import { lockRun } from '../../pictures/fixtures/lock-run.ts';
 import { append } from '../../trace/append.ts';
 import { breakerOf } from './breaker.ts';
 

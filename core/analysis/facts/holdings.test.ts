@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Trace } from '../../trace/record.ts';
-import { asClientsSawIt, gatePath, lockRun } from '../../pictures/frame/fixtures/lock-run.ts';
+import { asClientsSawIt, gatePath, lockRun } from '../../pictures/fixtures/lock-run.ts';
 import { endMsOf } from './steps.ts';
-import { playedSet } from '../../pictures/frame/fixtures/played-set.ts';
+import { playedSet } from '../../pictures/fixtures/played-set.ts';
 import { queueOf, holdingsOf } from './holdings.ts';
 
 function standing(trace: Trace, ...instants: number[]) {

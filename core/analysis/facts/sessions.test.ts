@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lockRun } from '../../pictures/frame/fixtures/lock-run.ts';
+import { lockRun } from '../../pictures/fixtures/lock-run.ts';
 import { sessionsOf } from './sessions.ts';
 
 test('session ids belong to the participants that were given them', () => {

@@ -2,7 +2,7 @@
 import { compareRuns, type Answer, type Comparison, type KeyEvent } from '../../analysis/check/comparison.ts';
 import { unobservedIn } from '../../analysis/facts/observed.ts';
 import { beliefsOf, findOverlaps, lengthIn, noticeableMs } from '../../analysis/facts/overlaps.ts';
-import type { RunView } from '../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../pictures/timeline/run-view.ts';
 import { counted } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import type { Setup } from './build/setup.ts';

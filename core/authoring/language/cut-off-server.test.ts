@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rowText } from '../../pictures/frame/sequence/sequence.ts';
+import { rowText } from '../../pictures/sequence/sequence.ts';
 import { run } from './index.ts';
 import { sequenceOfText, stageOfText } from './stage.ts';
 

@@ -1,11 +1,11 @@
 /** Simulates a script until everything that it names has happened, injecting each fault when it is due. */
-import { wordsOf } from '../../pictures/lanes/words-of.ts';
+import { wordsOf } from '../../pictures/timeline/lanes/words-of.ts';
 import { faultIntervals } from '../../analysis/facts/faults.ts';
 import { grantsOf } from '../../analysis/facts/holdings.ts';
 import { callOutcomes } from '../../analysis/facts/overload.ts';
 import { stepsOf } from '../../analysis/facts/steps.ts';
 import { isLate, writesOf } from '../../analysis/facts/writes.ts';
-import { type RunView, viewOf } from '../../pictures/frame/figure/run.ts';
+import { type RunView, viewOf } from '../../pictures/timeline/run-view.ts';
 import { canInject, roundToMicros, serverNames, type TimedMessageFault } from '../../simulator/scenario/faults.ts';
 import { type Scenario, assembleScenario, startCues } from '../../simulator/scenario/scenario.ts';
 import type { Trace } from '../../trace/record.ts';

@@ -4,7 +4,7 @@ import { whyKeptOut } from '../../analysis/check/kept-out.ts';
 import { unobservedIn } from '../../analysis/facts/observed.ts';
 import { sessionsOf } from '../../analysis/facts/sessions.ts';
 import { isComplete } from '../../analysis/facts/steps.ts';
-import type { RunView } from '../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../pictures/timeline/run-view.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { Setup } from './build/setup.ts';
 import { parse } from './index.ts';

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { sampleOf } from '../../../e2e/suite/sampled.ts';
-import { paintOf } from '../../pictures/frame/figure/paint.ts';
-import { excerptOf, mostRows } from '../../pictures/frame/sequence/excerpt.ts';
-import { defectsOf } from '../../pictures/frame/sequence/fixtures/defects.ts';
-import { mermaidSequence } from '../../pictures/frame/sequence/mermaid-sequence.ts';
-import { columnsOf, rowText, type Sequence } from '../../pictures/frame/sequence/sequence.ts';
-import { rowTimes } from '../../pictures/frame/sequence/row-times.ts';
-import { sequenceDrawings } from '../../pictures/frame/sequence/sequence-drawing.ts';
+import { paintOf } from '../../pictures/shapes/colours.ts';
+import { excerptOf, mostRows } from '../../pictures/sequence/excerpt.ts';
+import { defectsOf } from '../../pictures/sequence/fixtures/defects.ts';
+import { mermaidSequence } from '../../pictures/sequence/mermaid-sequence.ts';
+import { columnsOf, rowText, type Sequence } from '../../pictures/sequence/sequence.ts';
+import { rowTimes } from '../../pictures/sequence/row-times.ts';
+import { sequenceDrawings } from '../../pictures/sequence/sequence-drawing.ts';
 import { prepareFor, run } from './index.ts';
 import { sequenceOfText } from './stage.ts';
 

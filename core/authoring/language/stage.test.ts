@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortLabelProblems } from '../../pictures/frame/fixtures/short-label-problems.ts';
+import { shortLabelProblems } from '../../pictures/fixtures/short-label-problems.ts';
 import { stageDrawing } from '../../pictures/views/stage.ts';
 import { run } from './index.ts';
 import { stageOfText } from './stage.ts';

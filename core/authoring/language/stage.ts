@@ -1,11 +1,11 @@
 /** No other file of the language imports this one, so a page loads the stage's code only when it shows one. */
 import { noteSentence, hasLongNames } from './unjudged-run.ts';
-import { figureOf } from '../../pictures/frame/figure/figure-of.ts';
-import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
-import type { Stage } from '../../pictures/frame/stage/stage.ts';
-import type { Run } from '../../pictures/stage/run.ts';
-import { type AuthorsWords, sequenceOf } from '../../pictures/stage/sequence/sequence-of.ts';
-import { stageOf } from '../../pictures/stage/stage-of.ts';
+import { figureOf } from '../../pictures/timeline/figure-of.ts';
+import type { Sequence } from '../../pictures/sequence/sequence.ts';
+import type { Stage } from '../../pictures/stage/stage.ts';
+import type { Run } from '../../pictures/stage/read/run.ts';
+import { type AuthorsWords, sequenceOf } from '../../pictures/sequence/rows/sequence-of.ts';
+import { stageOf } from '../../pictures/stage/read/stage-of.ts';
 import { formatTimeOfDay } from '../../text/duration.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { participantsOf } from './build/participants.ts';

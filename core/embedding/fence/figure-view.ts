@@ -1,4 +1,4 @@
-import type { PlacedDiagram } from '../../pictures/frame/chart/diagram.ts';
+import type { PlacedDiagram } from '../../pictures/statechart/diagram.ts';
 import { clockIn } from '../../authoring/language/parse/clock.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { timeIn } from '../../trace/time-in.ts';

@@ -1,4 +1,4 @@
-import { type AskedTime, timeWithin } from '../../pictures/frame/views/view.ts';
+import { type AskedTime, timeWithin } from '../../pictures/views/view.ts';
 import { clockIn, sinceStart } from '../../authoring/language/parse/clock.ts';
 import { ParseError } from '../../authoring/language/parse/diagnostic.ts';
 import { formatTimeOfDay } from '../../text/duration.ts';

@@ -1,11 +1,11 @@
 import type { Model } from '../../../lessons/kit/model.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
-import type { Figure } from '../../pictures/frame/figure/figure.ts';
-import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
-import type { DrawingPainter } from '../../pictures/frame/stage/scene.ts';
-import type { Stage } from '../../pictures/frame/stage/stage.ts';
-import type { StoryScene } from '../../pictures/stage/cast.ts';
-import type { DrawingBuilder } from '../../pictures/stage/drawing-builder.ts';
+import type { Figure } from '../../pictures/timeline/figure.ts';
+import type { Sequence } from '../../pictures/sequence/sequence.ts';
+import type { DrawingPainter } from '../../pictures/stage/paint/scene.ts';
+import type { Stage } from '../../pictures/stage/stage.ts';
+import type { StoryScene } from '../../pictures/stage/read/cast.ts';
+import type { DrawingBuilder } from '../../pictures/stage/read/drawing-builder.ts';
 import type { Trace } from '../../trace/record.ts';
 import type { LessonPicture } from '../../pictures/views/stage.ts';
 

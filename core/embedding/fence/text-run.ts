@@ -1,5 +1,5 @@
-import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
-import type { Stage } from '../../pictures/frame/stage/stage.ts';
+import type { Sequence } from '../../pictures/sequence/sequence.ts';
+import type { Stage } from '../../pictures/stage/stage.ts';
 import type { TextRun } from '../../authoring/language/index.ts';
 import { coverageOf } from '../../authoring/language/judge/untested.ts';
 import { headlineOf } from '../../authoring/language/judge/verdict.ts';

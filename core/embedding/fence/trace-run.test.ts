@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { markupOf } from '../../pictures/frame/figure/svg.ts';
-import { chainOf } from '../../pictures/frame/narration/why.ts';
+import { markupOf } from '../../pictures/shapes/svg.ts';
+import { chainOf } from '../../pictures/stage/why.ts';
 import { stagedRunOfText } from '../../authoring/language/stage.ts';
 import { mermaidOf, resolveRun, staticView } from '../../node/views/index.ts';
-import { stageWithCauses } from '../../pictures/stage/stage-of.ts';
+import { stageWithCauses } from '../../pictures/stage/read/stage-of.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { reopenText } from './reopen-text.ts';
 

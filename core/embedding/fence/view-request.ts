@@ -1,5 +1,5 @@
-import type { Theme } from '../../pictures/frame/figure/paint.ts';
-import { type RunViewName, runViews } from '../../pictures/frame/views/view.ts';
+import type { Theme } from '../../pictures/shapes/colours.ts';
+import { type RunViewName, runViews } from '../../pictures/views/view.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { UsageError } from '../../text/usage-error.ts';
 

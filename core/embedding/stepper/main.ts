@@ -2,7 +2,7 @@
  * The script of a page with fences. It writes only to shadow roots, which React and Vue don't see when they hydrate, and it
  * watches the document for the figures that a router or a dev server brings later.
  */
-import type { Element as Drawing } from '../../pictures/frame/figure/svg.ts';
+import type { Element as Drawing } from '../../pictures/shapes/svg.ts';
 import type { PackedSteps } from './packed-steps.ts';
 import { make } from './make.ts';
 import { addStepper, nodeOf, stepperStyles } from './stepper.ts';

@@ -1,4 +1,4 @@
-import type { Element } from '../../pictures/frame/figure/svg.ts';
+import type { Element } from '../../pictures/shapes/svg.ts';
 
 /** A page may mix figures and scripts of several releases, so this format must not change. Numbers are indexes of `nodes`. */
 export interface PackedSteps {

@@ -1,5 +1,5 @@
 /** Back and Next for a figure in somebody else's page. Fences (main.ts) and the element (web/embed/fenced.ts) both use it. */
-import type { Element as Drawing } from '../../pictures/frame/figure/svg.ts';
+import type { Element as Drawing } from '../../pictures/shapes/svg.ts';
 import { make } from './make.ts';
 
 interface StepperOptions {

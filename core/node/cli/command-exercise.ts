@@ -9,7 +9,7 @@ import {
   type JudgedProgram,
 } from '../../../lessons/kit/exercise/judge.ts';
 import { firstSettings, loadProgram } from '../../../lessons/kit/exercise/play.ts';
-import { stepsAsJson, transcriptOf } from '../../pictures/frame/stage/transcript.ts';
+import { stepsAsJson, transcriptOf } from '../../pictures/stage/transcript.ts';
 import { ProgramError } from '../../authoring/sandbox/program-error.ts';
 import { counted } from '../../text/count.ts';
 import { formatClock } from '../../text/duration.ts';

@@ -1,5 +1,5 @@
-import type { Diagram } from '../../pictures/frame/chart/diagram.ts';
-import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
+import type { Diagram } from '../../pictures/statechart/diagram.ts';
+import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import { checkDesign } from '../docs/check-design.ts';
 import { located, printDesignDoubts } from '../docs/design-verdict.ts';
 import { checkFigure, type CheckedFigure } from '../docs/check-figure.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { harmsOf } from '../../authoring/language/judge/harms.ts';
 import { headlineOf } from '../../authoring/language/judge/verdict.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
-import { type Diagram, statesIn } from '../../pictures/frame/chart/diagram.ts';
+import { type Diagram, statesIn } from '../../pictures/statechart/diagram.ts';
 import { checkDesign } from '../docs/check-design.ts';
 import { checkFigure, type CheckedFigure } from '../docs/check-figure.ts';
 import { machineReader } from '../docs/fence-machine.ts';

@@ -1,6 +1,6 @@
-import { eventTimes } from '../../pictures/frame/figure/event-times.ts';
-import type { Figure } from '../../pictures/frame/figure/figure.ts';
-import { svgOf } from '../../pictures/frame/figure/timeline-svg.ts';
+import { eventTimes } from '../../pictures/timeline/event-times.ts';
+import type { Figure } from '../../pictures/timeline/figure.ts';
+import { svgOf } from '../../pictures/timeline/timeline-svg.ts';
 import { escaped } from '../../text/escaped.ts';
 import { eventItem, pageOf } from '../docs/html-page.ts';
 

@@ -1,4 +1,4 @@
-import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
+import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { DesignReport } from '../design/design-report.ts';
 import {

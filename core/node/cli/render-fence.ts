@@ -1,8 +1,8 @@
 /** Turns a run or a fence into the file that `zootrope figure` writes. */
-import type { Diagram } from '../../pictures/frame/chart/diagram.ts';
-import { timelineDrawing } from '../../pictures/frame/figure/timeline-drawing.ts';
-import { svgFile } from '../../pictures/frame/figure/in-page.ts';
-import { markupOf } from '../../pictures/frame/figure/svg.ts';
+import type { Diagram } from '../../pictures/statechart/diagram.ts';
+import { timelineDrawing } from '../../pictures/timeline/timeline-drawing.ts';
+import { svgFile } from '../../pictures/shapes/in-page.ts';
+import { markupOf } from '../../pictures/shapes/svg.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
 import { lessonWithEnding } from '../../embedding/fence/ending-settings.ts';
 import { readAt } from '../../embedding/fence/read-at.ts';

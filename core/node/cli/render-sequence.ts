@@ -1,7 +1,7 @@
-import { markupOf } from '../../pictures/frame/figure/svg.ts';
-import { excerptAtRow } from '../../pictures/frame/sequence/excerpt.ts';
-import { mermaidSequence } from '../../pictures/frame/sequence/mermaid-sequence.ts';
-import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
+import { markupOf } from '../../pictures/shapes/svg.ts';
+import { excerptAtRow } from '../../pictures/sequence/excerpt.ts';
+import { mermaidSequence } from '../../pictures/sequence/mermaid-sequence.ts';
+import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
 import { staticSequence } from '../views/static-view.ts';
 import type { FigureFormat } from './figure-format.ts';

@@ -1,5 +1,5 @@
-import { rowTimes } from '../../pictures/frame/sequence/row-times.ts';
-import { isAcross, rowText, type Sequence, type SequenceRow } from '../../pictures/frame/sequence/sequence.ts';
+import { rowTimes } from '../../pictures/sequence/row-times.ts';
+import { isAcross, rowText, type Sequence, type SequenceRow } from '../../pictures/sequence/sequence.ts';
 import { oneLine } from '../docs/design-verdict.ts';
 
 /** @returns a sequence diagram for a terminal: a line for each row, indented inside loops. */

@@ -6,7 +6,7 @@ import type {
   DesignSearch,
   DesignSearchOptions,
 } from '../../authoring/design/search/search-design.ts';
-import type { Sequence } from '../../pictures/frame/sequence/sequence.ts';
+import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import type { DesignClaim, DesignSetup } from '../../machines/program/design-protocol.ts';
 import type { ProgramEvent } from '../../machines/program/protocol.ts';
 import type { Trace } from '../../trace/record.ts';

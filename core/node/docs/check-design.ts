@@ -1,7 +1,7 @@
 import { readDesign } from '../../embedding/fence/design-spec.ts';
 import { type FenceSpec, SettingError } from '../../embedding/fence/figure-spec.ts';
 import { figureView } from '../../embedding/fence/figure-view.ts';
-import type { Theme } from '../../pictures/frame/figure/paint.ts';
+import type { Theme } from '../../pictures/shapes/colours.ts';
 import { type DesignReport, mistakeReport } from '../design/design-report.ts';
 import { runInThread } from '../design/run-in-thread.ts';
 import { staticSequence, type StaticView } from '../views/static-view.ts';

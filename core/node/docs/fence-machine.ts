@@ -1,5 +1,5 @@
 /** `machine: ./order.ts` in a fence. Only Node reads files, so the element has no such reader. */
-import type { PlacedDiagram } from '../../pictures/frame/chart/diagram.ts';
+import type { PlacedDiagram } from '../../pictures/statechart/diagram.ts';
 import { loadPlacedDiagram } from '../own-machine/load-diagram.ts';
 import { isJson, type MachineFile } from '../../embedding/fence/machine-file.ts';
 import { projectFile } from '../own-machine/project-file.ts';

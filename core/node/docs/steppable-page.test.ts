@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { element } from '../../pictures/frame/figure/svg.ts';
+import { element } from '../../pictures/shapes/svg.ts';
 import { steppablePage } from './steppable-page.ts';
 
 test('a page of a long run is small, says that it skips steps, and keeps text as text', () => {

@@ -1,4 +1,4 @@
-import { markupOf } from '../../pictures/frame/figure/svg.ts';
+import { markupOf } from '../../pictures/shapes/svg.ts';
 import { escaped } from '../../text/escaped.ts';
 import type { StaticView } from '../views/index.ts';
 import { eventItem, pageOf } from './html-page.ts';

@@ -1,6 +1,6 @@
 import { strToU8, zlibSync } from 'fflate/browser';
 import type { PackedSteps } from '../../embedding/stepper/packed-steps.ts';
-import { element, type Element } from '../../pictures/frame/figure/svg.ts';
+import { element, type Element } from '../../pictures/shapes/svg.ts';
 import type { StaticView } from '../views/index.ts';
 import { stepperScript } from './stepper-script.ts';
 

@@ -1,6 +1,6 @@
 /** Plays a text on a real ensemble: injects each fault when its event happens, and ends the run when the story is over. */
 import { isEvidence } from '../../analysis/facts/steps.ts';
-import type { RunView } from '../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../pictures/timeline/run-view.ts';
 import type { Setup } from '../../authoring/language/build/setup.ts';
 import { atWork, holdersOf, timesOf } from '../../authoring/language/judge/event-times.ts';
 import { nextFault, type TimedFault } from '../../authoring/language/judge/next-fault.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
-import { arrowKey } from '../../pictures/frame/chart/chart.ts';
-import { statesIn } from '../../pictures/frame/chart/diagram.ts';
-import { padding, sizeOfState } from '../../pictures/frame/chart/diagram-text.ts';
-import { grown, passesThrough } from '../../pictures/frame/chart/labels.ts';
-import { isInside, touch } from '../../pictures/frame/figure/shape.ts';
+import { arrowKey } from '../../pictures/statechart/chart.ts';
+import { statesIn } from '../../pictures/statechart/diagram.ts';
+import { padding, sizeOfState } from '../../pictures/statechart/diagram-text.ts';
+import { grown, passesThrough } from '../../pictures/statechart/labels.ts';
+import { isInside, touch } from '../../pictures/shapes/shape.ts';
 import { renderDiagram } from '../cli/render-diagram.ts';
 import { withBreaker, withRetry } from '../machines/index.ts';
 import { withLock } from '../machines/zookeeper.ts';

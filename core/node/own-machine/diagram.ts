@@ -1,6 +1,6 @@
 /** Reads a machine into boxes and arrows. It may come from another copy of XState. */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import type { Diagram, DiagramArrow, DiagramState } from '../../pictures/frame/chart/diagram.ts';
+import type { Diagram, DiagramArrow, DiagramState } from '../../pictures/statechart/diagram.ts';
 import { nodesOf } from '../../kernel/xstate.ts';
 
 export interface DiagramLabels {

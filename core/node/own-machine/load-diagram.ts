@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
-import type { Diagram, PlacedDiagram } from '../../pictures/frame/chart/diagram.ts';
+import type { Diagram, PlacedDiagram } from '../../pictures/statechart/diagram.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { writeErr } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';

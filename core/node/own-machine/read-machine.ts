@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
-import type { Diagram, PlacedDiagram } from '../../pictures/frame/chart/diagram.ts';
+import type { Diagram, PlacedDiagram } from '../../pictures/statechart/diagram.ts';
 import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';

@@ -5,7 +5,7 @@ import { takeOf } from '../../../lessons/kit/source/finished/take.ts';
 import { gradeMarks } from '../../../lessons/kit/story/grade-marks.ts';
 import { endingOf } from '../../../lessons/kit/story/story-of.ts';
 import { painterOf } from '../../pictures/drawings/painters.ts';
-import { type ProofFrame, proofFramesDrawing } from '../../pictures/frame/views/proof-frames.ts';
+import { type ProofFrame, proofFramesDrawing } from '../../pictures/stage/paint/proof-frames.ts';
 import type { EndingInput } from '../../pictures/views/ending.ts';
 
 /** Plays the runs with which a lesson ends, and draws each at its proof frame. @param story the text of its `story.md`. */

@@ -13,7 +13,7 @@ import { primerModels } from '../../../lessons/primer-models.ts';
 import { primers } from '../../../lessons/primers.ts';
 import type { Catalog } from '../../embedding/fence/catalog.ts';
 import { unknownMachine } from '../../embedding/fence/view-request.ts';
-import type { StaticChart } from '../../pictures/frame/chart/chart.ts';
+import type { StaticChart } from '../../pictures/statechart/chart.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 

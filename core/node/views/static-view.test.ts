@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readFence } from '../../embedding/fence/read-spec.ts';
-import { markupOf } from '../../pictures/frame/figure/svg.ts';
+import { markupOf } from '../../pictures/shapes/svg.ts';
 import { captionOf, checkFigure } from '../docs/check-figure.ts';
 import { resolveRun } from './resolve-run.ts';
 import { type StaticView, staticView } from './static-view.ts';

@@ -5,8 +5,8 @@ import { lessons } from '../../../lessons/index.ts';
 import { runOf } from '../../../lessons/kit/fixtures/means.ts';
 import { storyStageWith } from '../../../lessons/kit/stage.ts';
 import { storyStage } from '../../../lessons/kit/story-stage.ts';
-import { pictureProblems, stageSizes } from '../frame/fixtures/picture-problems.ts';
-import { planStage } from '../frame/stage/plan.ts';
+import { pictureProblems, stageSizes } from '../fixtures/picture-problems.ts';
+import { planStage } from '../stage/paint/plan.ts';
 import { builderOf, builders } from './builders.ts';
 
 test('every drawing has a row under its folder’s name, by which pages load it', () => {

@@ -1,5 +1,5 @@
-import type { DrawingSize, PageDrawing } from '../frame/figure/in-page.ts';
-import type { ViewSteps } from '../frame/views/view.ts';
+import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
+import type { ViewSteps } from './view.ts';
 
 /** A lesson's closing pictures. They take no settings, so the element gets them ready-drawn. */
 export interface EndingInput {

@@ -1,13 +1,13 @@
-import { columnLayout } from '../frame/chart/column-layout.ts';
-import { diagramText, padding } from '../frame/chart/diagram-text.ts';
-import { describeDiagram, type PlacedDiagram } from '../frame/chart/diagram.ts';
-import { drawDiagram, pinnedWithCode, viewOf } from '../frame/chart/draw-diagram.ts';
-import { type DrawingSize, type PageDrawing, pageRooms } from '../frame/figure/in-page.ts';
-import { fillLines, pinned } from '../frame/figure/shape.ts';
-import { Pen } from '../frame/stage/pen.ts';
-import { centred, chartWidths, minScale } from '../frame/views/chart-size.ts';
-import { rules } from '../frame/views/rules.ts';
-import type { ViewSteps } from '../frame/views/view.ts';
+import { columnLayout } from '../statechart/column-layout.ts';
+import { diagramText, padding } from '../statechart/diagram-text.ts';
+import { describeDiagram, type PlacedDiagram } from '../statechart/diagram.ts';
+import { drawDiagram, pinnedWithCode, viewOf } from '../statechart/draw-diagram.ts';
+import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
+import { fillLines, pinned } from '../shapes/shape.ts';
+import { Pen } from '../stage/paint/pen.ts';
+import { centred, chartWidths, minScale } from '../statechart/chart-size.ts';
+import { rules } from '../stage/paint/rules.ts';
+import type { ViewSteps } from './view.ts';
 
 const phoneColumn = 343;
 /** With its margins, it fills a phone's column. */

@@ -1,11 +1,11 @@
-import type { Figure } from '../frame/figure/figure.ts';
-import { excerptOf } from '../frame/sequence/excerpt.ts';
-import { sequenceDrawings } from '../frame/sequence/sequence-drawing.ts';
-import { rowsShowing, type Sequence } from '../frame/sequence/sequence.ts';
-import type { StagePosition } from '../frame/stage/playback.ts';
-import type { Stage } from '../frame/stage/stage.ts';
-import { askedPosition, keyStep, steppedView } from '../frame/views/stops.ts';
-import type { AskedTime, ViewSteps } from '../frame/views/view.ts';
+import type { Figure } from '../timeline/figure.ts';
+import { excerptOf } from '../sequence/excerpt.ts';
+import { sequenceDrawings } from '../sequence/sequence-drawing.ts';
+import { rowsShowing, type Sequence } from '../sequence/sequence.ts';
+import type { StagePosition } from '../stage/paint/playback.ts';
+import type { Stage } from '../stage/stage.ts';
+import { askedPosition, keyStep, steppedView } from './stops.ts';
+import type { AskedTime, ViewSteps } from './view.ts';
 
 interface MessagesInput {
   figure: Figure;

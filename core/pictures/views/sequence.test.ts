@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Sequence } from '../frame/sequence/sequence.ts';
+import type { Sequence } from '../sequence/sequence.ts';
 import { showSequence } from './sequence.ts';
 
 const sequence: Sequence = {

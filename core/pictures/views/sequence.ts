@@ -1,9 +1,9 @@
-import { describeOutcomes, describeRow } from '../frame/sequence/describe-sequence.ts';
-import { excerptAtRow } from '../frame/sequence/excerpt.ts';
-import { rowTimes } from '../frame/sequence/row-times.ts';
-import { sequenceDrawings } from '../frame/sequence/sequence-drawing.ts';
-import { outcomesOf, type Sequence } from '../frame/sequence/sequence.ts';
-import type { AskedTime, ViewSteps } from '../frame/views/view.ts';
+import { describeOutcomes, describeRow } from '../sequence/describe-sequence.ts';
+import { excerptAtRow } from '../sequence/excerpt.ts';
+import { rowTimes } from '../sequence/row-times.ts';
+import { sequenceDrawings } from '../sequence/sequence-drawing.ts';
+import { outcomesOf, type Sequence } from '../sequence/sequence.ts';
+import type { AskedTime, ViewSteps } from './view.ts';
 
 /** Has a stop for each row, which it marks, and a last one for the whole diagram. It opens there, unless a time is asked for. */
 export function showSequence(sequence: Sequence, at?: AskedTime): ViewSteps {

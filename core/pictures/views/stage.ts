@@ -1,18 +1,18 @@
-import type { Figure } from '../frame/figure/figure.ts';
-import { type DrawingSize, type PageDrawing, pageRooms } from '../frame/figure/in-page.ts';
-import { drawLegend, legendOf } from '../frame/figure/legend.ts';
-import { pinned } from '../frame/figure/shape.ts';
-import { describeStage } from '../frame/stage/describe.ts';
-import { pictureOf } from '../frame/stage/picture.ts';
-import { planStage } from '../frame/stage/plan.ts';
-import { momentOf, positionAt, type StagePosition } from '../frame/stage/playback.ts';
-import { stageMentions } from '../frame/stage/stage-legend.ts';
-import type { Stage } from '../frame/stage/stage.ts';
-import { withFootnote } from '../frame/views/footnote.ts';
-import { type LessonStage, lessonStageDrawing } from '../frame/views/lesson-stage.ts';
-import { rules } from '../frame/views/rules.ts';
-import { askedPosition, everyMoment, steppedView } from '../frame/views/stops.ts';
-import type { AskedTime, ViewSteps } from '../frame/views/view.ts';
+import type { Figure } from '../timeline/figure.ts';
+import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
+import { drawLegend, legendOf } from '../shapes/legend.ts';
+import { pinned } from '../shapes/shape.ts';
+import { describeStage } from '../stage/paint/describe.ts';
+import { pictureOf } from '../stage/paint/picture.ts';
+import { planStage } from '../stage/paint/plan.ts';
+import { momentOf, positionAt, type StagePosition } from '../stage/paint/playback.ts';
+import { stageMentions } from '../stage/paint/stage-legend.ts';
+import type { Stage } from '../stage/stage.ts';
+import { withFootnote } from '../shapes/footnote.ts';
+import { type LessonStage, lessonStageDrawing } from '../stage/paint/lesson-stage.ts';
+import { rules } from '../stage/paint/rules.ts';
+import { askedPosition, everyMoment, steppedView } from './stops.ts';
+import type { AskedTime, ViewSteps } from './view.ts';
 import { formatList } from '../../text/sentence.ts';
 
 interface StageInput {

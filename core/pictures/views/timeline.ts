@@ -1,8 +1,8 @@
-import type { Figure } from '../frame/figure/figure.ts';
-import type { DrawingSize, PageDrawing } from '../frame/figure/in-page.ts';
-import { positionAt } from '../frame/stage/playback.ts';
-import { askedPosition, type SteppedInput, steppedView } from '../frame/views/stops.ts';
-import type { AskedTime, ViewSteps } from '../frame/views/view.ts';
+import type { Figure } from '../timeline/figure.ts';
+import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
+import { positionAt } from '../stage/paint/playback.ts';
+import { askedPosition, type SteppedInput, steppedView } from './stops.ts';
+import type { AskedTime, ViewSteps } from './view.ts';
 
 interface TimelineInput extends SteppedInput {
   /** `timelineDrawing`. The element's script has it already, and importing it here would download it again. */

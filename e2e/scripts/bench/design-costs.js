@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { built, cpuMsSince, loadDesign, openDesignSandbox, searchDesign } from './design-build.js';
 
 const { designSequence } = await built('authoring/design/diagram/design-sequence');
-const { drawSequence } = await built('pictures/frame/sequence/draw-sequence');
+const { drawSequence } = await built('pictures/sequence/draw-sequence');
 
 function cpuMsOf(work) {
   const before = process.cpuUsage();

@@ -1,7 +1,7 @@
 /** Draws the README's screenshot of a lesson, and a primer's stage. */
 import { writeFileSync } from 'node:fs';
-import { svgFile } from '../../../core/pictures/frame/figure/in-page.ts';
-import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
+import { svgFile } from '../../../core/pictures/shapes/in-page.ts';
+import { markupOf } from '../../../core/pictures/shapes/svg.ts';
 import { storyBeats } from '../../../core/node/views/package-data.ts';
 import retries from '../../../lessons/how-retries-work/primer.ts';
 import { posterPlay, stillOf } from '../../../lessons/kit/source/open/still.ts';

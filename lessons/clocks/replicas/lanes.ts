@@ -6,16 +6,9 @@ import {
   replicatedWritesOf,
 } from '../../../core/analysis/facts/replicated-writes.ts';
 import { stepsOf } from '../../../core/analysis/facts/steps.ts';
-import type { Arrow } from '../../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../../core/pictures/frame/figure/run.ts';
-import {
-  blank,
-  during,
-  ground,
-  inTurn,
-  type Look,
-  type LookChange,
-} from '../../../core/pictures/frame/figure/spans.ts';
+import type { Arrow } from '../../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../../core/pictures/timeline/run-view.ts';
+import { blank, during, ground, inTurn, type Look, type LookChange } from '../../../core/pictures/timeline/spans.ts';
 import { nameOf } from '../../../core/text/names.ts';
 import { replicaStampText } from '../../../core/text/stamp.ts';
 import type { Trace } from '../../../core/trace/record.ts';

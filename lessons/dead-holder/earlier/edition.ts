@@ -1,9 +1,9 @@
 /** The released edition, in which Ana crashes. She has a minute of work, and Bo ten seconds. */
 
 import { lockHolder, resource } from '../../../core/simulator/cast/zookeeper.ts';
-import { nobodyGetsIt } from '../../../core/pictures/lanes/bands.ts';
-import { beliefs } from '../../../core/pictures/lanes/beliefs.ts';
-import { lock } from '../../../core/pictures/lanes/lock.ts';
+import { nobodyGetsIt } from '../../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs } from '../../../core/pictures/timeline/lanes/beliefs.ts';
+import { lock } from '../../../core/pictures/timeline/lanes/lock.ts';
 import { edition } from '../../kit/lesson.ts';
 import { claimsOf } from '../claims.ts';
 import { closesSession, fates, faults, hangs, isToldToStop, script } from '../fates.ts';

@@ -1,7 +1,7 @@
 /** Above, the shop's one queue, with its catalogues to scale. Below the link, what has reached the warehouse. */
 
 import { range } from '../../../core/collections/range.ts';
-import { type Box, textWidth } from '../../../core/pictures/frame/figure/shape.ts';
+import { type Box, textWidth } from '../../../core/pictures/shapes/shape.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { catalogueOf, formatSize, kilobytesPerMs, limitMs, orderWaitMs, rounds } from './bandwidth.ts';
 import { type FallacyRun, notesOf } from './run.ts';

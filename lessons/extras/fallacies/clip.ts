@@ -1,6 +1,6 @@
 /** Each fallacy's system and picture. This is all that its page loads late. */
 
-import type { Shape } from '../../../core/pictures/frame/figure/shape.ts';
+import type { Shape } from '../../../core/pictures/shapes/shape.ts';
 import type { Fallacy } from '../fallacies.ts';
 import { drawAdministrator } from './administrator-picture.ts';
 import { administrator } from './administrator.ts';

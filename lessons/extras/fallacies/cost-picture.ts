@@ -1,6 +1,6 @@
 /** A stroke for every call to the queue, how long each order waited there, and the bill. */
 
-import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
+import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import { counted } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import {

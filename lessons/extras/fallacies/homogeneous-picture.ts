@@ -1,6 +1,6 @@
 /** A row for each parcel: the id as it was sent, the id as it was read, and the house that it went to. */
 
-import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
+import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import { customers, driveMs, ids, latencyMs } from './homogeneous.ts';
 import { type FallacyRun, notesOf } from './run.ts';
 import { centreOf, type FallacySheet, rightOf } from './sheet.ts';

@@ -1,7 +1,7 @@
 /** Above, Redis at its distance from the shop. Below, each page as a row of the waits that it is made of. */
 
 import { range } from '../../../core/collections/range.ts';
-import { type Box, textWidth } from '../../../core/pictures/frame/figure/shape.ts';
+import { type Box, textWidth } from '../../../core/pictures/shapes/shape.ts';
 import { counted } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { limitMs, type PageLoad, pageLoad, pricesPerPage, visitors } from './latency.ts';

@@ -1,7 +1,7 @@
 /** A row for each order: its parcel, every message that was sent for it, and what the bank charged. */
 
-import { type Box, textWidth } from '../../../core/pictures/frame/figure/shape.ts';
-import { mix } from '../../../core/pictures/frame/stage/pen.ts';
+import { type Box, textWidth } from '../../../core/pictures/shapes/shape.ts';
+import { mix } from '../../../core/pictures/stage/paint/pen.ts';
 import { buyers, latencyMs } from './reliable.ts';
 import { type FallacyMessage, type FallacyRun, notesOf } from './run.ts';
 import { centreOf, type FallacySheet, rightOf } from './sheet.ts';

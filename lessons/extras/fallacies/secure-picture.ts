@@ -1,8 +1,8 @@
 /** The price inside its parent, each with a padlock; the stranger's attempts on it; and what the shop charged. */
 
 import { range } from '../../../core/collections/range.ts';
-import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
-import type { Point } from '../../../core/pictures/frame/figure/canvas.ts';
+import type { Box } from '../../../core/pictures/shapes/shape.ts';
+import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import { type FallacyRun, notesOf, znodeData } from './run.ts';
 import { folderPath, latencyMs, price, pricePath, sales } from './secure.ts';
 import { centreOf, type FallacySheet, rightOf } from './sheet.ts';

@@ -1,8 +1,8 @@
 /** What the fallacies' pictures share. */
 
-import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
-import type { Point } from '../../../core/pictures/frame/figure/canvas.ts';
-import { distanceBetween, mix, Pen } from '../../../core/pictures/frame/stage/pen.ts';
+import type { Box } from '../../../core/pictures/shapes/shape.ts';
+import type { Point } from '../../../core/pictures/shapes/canvas.ts';
+import { distanceBetween, mix, Pen } from '../../../core/pictures/stage/paint/pen.ts';
 
 /** The usual sizes, on a desktop and on a phone. */
 export const figureSizes = { wide: { width: 640, height: 330 }, small: { width: 328, height: 270 } };

@@ -1,8 +1,8 @@
 /** The true address in ZooKeeper, the shop's copy of it, and where each call went. */
 
 import { range } from '../../../core/collections/range.ts';
-import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
-import { mix } from '../../../core/pictures/frame/stage/pen.ts';
+import type { Box } from '../../../core/pictures/shapes/shape.ts';
+import { mix } from '../../../core/pictures/stage/paint/pen.ts';
 import { counted } from '../../../core/text/count.ts';
 import { type FallacyRun, notesOf, znodeData } from './run.ts';
 import { centreOf, type FallacySheet, rightOf } from './sheet.ts';

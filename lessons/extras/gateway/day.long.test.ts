@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isAlive } from '../../../core/pictures/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../../core/pictures/frame/stage/track.ts';
+import { isAlive } from '../../../core/pictures/stage/paint/scene.ts';
+import { instantAt, valueAt } from '../../../core/pictures/stage/track.ts';
 import type { KnobTurn } from '../../../core/simulator/scenario/decision.ts';
 import { dayFigure } from './day-figure.ts';
 import { openDay } from './day.ts';

@@ -1,6 +1,6 @@
 /** Who waits and what the model works on, in the stage's terms. */
-import type { StageJob } from '../../../core/pictures/frame/stage/stage.ts';
-import { instantOf, type Instant, setValue, type Track } from '../../../core/pictures/frame/stage/track.ts';
+import type { StageJob } from '../../../core/pictures/stage/stage.ts';
+import { instantOf, type Instant, setValue, type Track } from '../../../core/pictures/stage/track.ts';
 import type { Stream } from '../../../core/trace/feed.ts';
 import { numberOf, textOf } from '../../../core/trace/fields.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { describeStage } from '../../../core/pictures/frame/stage/describe.ts';
-import { instantAt } from '../../../core/pictures/frame/stage/track.ts';
+import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
+import { instantAt } from '../../../core/pictures/stage/track.ts';
 import { emptyLoad } from './load.ts';
 import { incidents, settingsAfter } from './rules.ts';
 import { shopStage } from './shop-stage.ts';

@@ -1,8 +1,8 @@
 /** The game's stage at one instant: customers, the shop's line and the model's slots, with the calls between them. */
-import type { Box } from '../../../core/pictures/frame/figure/shape.ts';
-import { planStage, type StagePlan, type StageSize } from '../../../core/pictures/frame/stage/plan.ts';
-import type { FlightKind, PanelBox, Stage, StageFlight, Status } from '../../../core/pictures/frame/stage/stage.ts';
-import type { Track } from '../../../core/pictures/frame/stage/track.ts';
+import type { Box } from '../../../core/pictures/shapes/shape.ts';
+import { planStage, type StagePlan, type StageSize } from '../../../core/pictures/stage/paint/plan.ts';
+import type { FlightKind, PanelBox, Stage, StageFlight, Status } from '../../../core/pictures/stage/stage.ts';
+import type { Track } from '../../../core/pictures/stage/track.ts';
 import { numberOf } from '../../../core/trace/fields.ts';
 import { modelSlots } from './load.ts';
 import { type GameSettings, incidents, openingGapMs } from './rules.ts';

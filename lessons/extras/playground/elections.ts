@@ -2,8 +2,8 @@
 
 import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { actorsFor } from '../../../core/simulator/cast/groups.ts';
-import { bothHold } from '../../../core/pictures/lanes/bands.ts';
-import { beliefs, leading } from '../../../core/pictures/lanes/beliefs.ts';
+import { bothHold } from '../../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs, leading } from '../../../core/pictures/timeline/lanes/beliefs.ts';
 import { latch, lockAroundFunction, selector, type ElectionRules } from '../../../core/machines/lock/election.ts';
 import { type Scenario, startCue } from '../../../core/simulator/scenario/scenario.ts';
 import { elector, kazooElector } from '../../../core/simulator/cast/elections.ts';

@@ -2,7 +2,7 @@
 
 import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
-import { callers, limit } from '../../../core/pictures/lanes/callers.ts';
+import { callers, limit } from '../../../core/pictures/timeline/lanes/callers.ts';
 import type { Actor, Actors } from '../../../core/kernel/actor.ts';
 import type { CallerInput } from '../../../core/machines/workload/caller.ts';
 import { limiterPolicyMachine } from '../../../core/machines/limit/limiter-policy.ts';

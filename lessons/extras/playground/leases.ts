@@ -2,10 +2,10 @@
 
 import { actorsFor } from '../../../core/simulator/cast/groups.ts';
 import { grantor } from '../../../core/simulator/cast/leases.ts';
-import { bothHold } from '../../../core/pictures/lanes/bands.ts';
-import { beliefs } from '../../../core/pictures/lanes/beliefs.ts';
-import { lease, leased } from '../../../core/pictures/lanes/lease.ts';
-import { stored } from '../../../core/pictures/lanes/stored.ts';
+import { bothHold } from '../../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs } from '../../../core/pictures/timeline/lanes/beliefs.ts';
+import { lease, leased } from '../../../core/pictures/timeline/lanes/lease.ts';
+import { stored } from '../../../core/pictures/timeline/lanes/stored.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { leaseAsWrittenMachine } from '../../../core/machines/agreement/lease-as-written.ts';
 import { leaseWriterMachine } from '../../../core/machines/agreement/lease-writer.ts';

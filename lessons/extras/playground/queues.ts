@@ -1,7 +1,7 @@
 /** One queue in front of a few servers, with random arrivals and several ways to shed load. */
 
 import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
-import { queueLength } from '../../../core/pictures/lanes/callers.ts';
+import { queueLength } from '../../../core/pictures/timeline/lanes/callers.ts';
 import { aimd, gradient2, vegas, type LimitRule } from '../../../core/machines/limit/adaptive-limit-rules.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';
 import { adaptiveLimitLayer } from '../../../core/machines/stack/layers.ts';

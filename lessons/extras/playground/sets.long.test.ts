@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { indexTrace } from '../../../core/pictures/frame/trace-index.ts';
+import { indexTrace } from '../../../core/pictures/debugger/trace-index.ts';
 import { replay } from '../../../core/kernel/replay.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
 import { sampleOf } from '../../../e2e/suite/sampled.ts';

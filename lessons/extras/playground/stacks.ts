@@ -2,7 +2,7 @@
 
 import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
 import { flakyService } from '../../../core/simulator/cast/breaker.ts';
-import { calls, service } from '../../../core/pictures/lanes/calls.ts';
+import { calls, service } from '../../../core/pictures/timeline/lanes/calls.ts';
 import { aimd } from '../../../core/machines/limit/adaptive-limit-rules.ts';
 import { breakerCorrected } from '../../../core/machines/breaker/rules.ts';
 import * as layers from '../../../core/machines/stack/layers.ts';

@@ -1,6 +1,6 @@
 /** One trial for every client, written in sentences: Ana has had the lock for 2 s, Bo waits, and something goes wrong. */
 
-import type { RunView } from '../../../core/pictures/frame/figure/run.ts';
+import type { RunView } from '../../../core/pictures/timeline/run-view.ts';
 import { effectsIn, stepsOf } from '../../../core/analysis/facts/steps.ts';
 import { textOf } from '../../../core/trace/fields.ts';
 import type { Discovery } from '../../../core/machines/lock-service/lock-client.ts';

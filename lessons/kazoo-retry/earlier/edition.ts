@@ -1,9 +1,9 @@
 /** The released edition: a worker makes three calls, and each is late for a different reason. */
 
 import { reached } from '../../../core/analysis/check/verdict.ts';
-import type { Span } from '../../../core/pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../../core/pictures/frame/figure/run.ts';
-import { during } from '../../../core/pictures/frame/figure/spans.ts';
+import type { Span } from '../../../core/pictures/timeline/figure.ts';
+import type { LaneOf } from '../../../core/pictures/timeline/run-view.ts';
+import { during } from '../../../core/pictures/timeline/spans.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { pollerMachine } from '../../../core/machines/workload/poller.ts';
@@ -11,8 +11,8 @@ import { kazoo28 } from '../../../core/machines/retry/kazoo-presets.ts';
 import { kazooRetryLayer } from '../../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
 import { ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
-import { network, connection } from '../../../core/pictures/lanes/session.ts';
-import { statesOf } from '../../../core/pictures/lanes/states.ts';
+import { network, connection } from '../../../core/pictures/timeline/lanes/session.ts';
+import { statesOf } from '../../../core/pictures/timeline/lanes/states.ts';
 import { edition } from '../../kit/lesson.ts';
 import { callsInTime } from '../checks.ts';
 import { patient, read, withDeadline } from '../layers.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/figure.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import { nameOf } from '../../../core/text/names.ts';
 

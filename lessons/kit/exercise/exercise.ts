@@ -1,10 +1,10 @@
-import type { BandOf, LaneOf } from '../../../core/pictures/frame/figure/run.ts';
+import type { BandOf, LaneOf } from '../../../core/pictures/timeline/run-view.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { ProgramSettings } from '../../../core/machines/program/protocol.ts';
 import type { Cue } from '../../../core/simulator/scenario/scenario.ts';
 import type { Attack, GoalFailure, JudgedRun, RunPlan } from '../../../core/analysis/search/opponent.ts';
 import type { Strike } from '../../../core/analysis/search/strikes.ts';
-import type { StoryScene } from '../../../core/pictures/stage/cast.ts';
+import type { StoryScene } from '../../../core/pictures/stage/read/cast.ts';
 import type { ProgramSource, Trace } from '../../../core/trace/record.ts';
 
 /** What the reader sees of an exercise. It is plain data, and all of its strings are plain text. */

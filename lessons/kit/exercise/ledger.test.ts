@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { painterOf } from '../../../core/pictures/drawings/painters.ts';
-import { describeStage } from '../../../core/pictures/frame/stage/describe.ts';
-import { pacingOf } from '../../../core/pictures/frame/stage/pacing.ts';
-import { momentOf } from '../../../core/pictures/frame/stage/playback.ts';
-import { boxesOfKind } from '../../../core/pictures/frame/stage/scene.ts';
-import { instantAt, valueAt } from '../../../core/pictures/frame/stage/track.ts';
+import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
+import { pacingOf } from '../../../core/pictures/stage/paint/pacing.ts';
+import { momentOf } from '../../../core/pictures/stage/paint/playback.ts';
+import { boxesOfKind } from '../../../core/pictures/stage/paint/scene.ts';
+import { instantAt, valueAt } from '../../../core/pictures/stage/track.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';

@@ -1,19 +1,19 @@
 /** The stage of an exercise's run. */
 
 import { withSpawned } from '../../../core/simulator/cast/programs.ts';
-import { wordsOf } from '../../../core/pictures/lanes/words-of.ts';
+import { wordsOf } from '../../../core/pictures/timeline/lanes/words-of.ts';
 import { builderOf } from '../../../core/pictures/drawings/builders.ts';
 import { claimsOf } from '../../../core/analysis/facts/claims.ts';
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
-import { viewOf } from '../../../core/pictures/frame/figure/run.ts';
-import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/pictures/frame/stage/stage.ts';
-import { setValue } from '../../../core/pictures/frame/stage/track.ts';
-import type { StoryScene } from '../../../core/pictures/stage/cast.ts';
-import { type DebuggedRun, debuggedRun } from '../../../core/pictures/stage/debugged-run.ts';
-import type { Run } from '../../../core/pictures/stage/run.ts';
-import { stageOf, streamingStage } from '../../../core/pictures/stage/stage-of.ts';
+import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import { viewOf } from '../../../core/pictures/timeline/run-view.ts';
+import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/pictures/stage/stage.ts';
+import { setValue } from '../../../core/pictures/stage/track.ts';
+import type { StoryScene } from '../../../core/pictures/stage/read/cast.ts';
+import { type DebuggedRun, debuggedRun } from '../../../core/pictures/debugger/debugged-run.ts';
+import type { Run } from '../../../core/pictures/stage/read/run.ts';
+import { stageOf, streamingStage } from '../../../core/pictures/stage/read/stage-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
 import { exerciseHarms } from './harm.ts';

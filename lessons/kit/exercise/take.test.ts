@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { dataOf } from '../../../core/pictures/drawings/fixtures/data-of.ts';
 import { painterOf } from '../../../core/pictures/drawings/painters.ts';
-import { pacingOf } from '../../../core/pictures/frame/stage/pacing.ts';
-import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
-import type { Stage } from '../../../core/pictures/frame/stage/stage.ts';
+import { pacingOf } from '../../../core/pictures/stage/paint/pacing.ts';
+import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
+import type { Stage } from '../../../core/pictures/stage/stage.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';

@@ -2,9 +2,9 @@
 
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { expiriesOf } from '../../../core/analysis/facts/sessions.ts';
-import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
-import type { Stage } from '../../../core/pictures/frame/stage/stage.ts';
-import type { StoryScene } from '../../../core/pictures/stage/cast.ts';
+import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Stage } from '../../../core/pictures/stage/stage.ts';
+import type { StoryScene } from '../../../core/pictures/stage/read/cast.ts';
 import type { RunPlan } from '../../../core/analysis/search/opponent.ts';
 import type { RunMoment } from '../source/finished/picked-run.ts';
 import { type DraggedAttack, startOf } from './attack.ts';

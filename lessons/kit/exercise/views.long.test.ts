@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { shapesOf } from '../../../core/pictures/frame/figure/layout.ts';
-import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
-import { harmProblems } from '../../../core/pictures/stage/fixtures/harm-problems.ts';
+import { shapesOf } from '../../../core/pictures/timeline/layout.ts';
+import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
+import { harmProblems } from '../../../core/pictures/stage/read/fixtures/harm-problems.ts';
 import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exercises } from '../../exercises.ts';
 import { firstAttack } from '../fixtures/first-attack.ts';

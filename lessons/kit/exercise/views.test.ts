@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
-import { transcriptOf } from '../../../core/pictures/frame/stage/transcript.ts';
+import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
+import { transcriptOf } from '../../../core/pictures/stage/transcript.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { exercises } from '../../exercises.ts';
 import { firstAttack } from '../fixtures/first-attack.ts';

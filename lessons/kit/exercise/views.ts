@@ -1,14 +1,14 @@
 /** The timeline of an exercise's run. It runs no code. */
 
 import { withSpawned } from '../../../core/simulator/cast/programs.ts';
-import { wordsOf } from '../../../core/pictures/lanes/words-of.ts';
+import { wordsOf } from '../../../core/pictures/timeline/lanes/words-of.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
-import { figureOf } from '../../../core/pictures/frame/figure/figure-of.ts';
-import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
-import { type LaneOf, viewOf } from '../../../core/pictures/frame/figure/run.ts';
-import { hasHarmTone } from '../../../core/pictures/frame/figure/show-harms.ts';
-import { bothHold } from '../../../core/pictures/lanes/bands.ts';
-import { claimedLock, programLane } from '../../../core/pictures/lanes/programs.ts';
+import { figureOf } from '../../../core/pictures/timeline/figure-of.ts';
+import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import { type LaneOf, viewOf } from '../../../core/pictures/timeline/run-view.ts';
+import { hasHarmTone } from '../../../core/pictures/timeline/show-harms.ts';
+import { bothHold } from '../../../core/pictures/timeline/lanes/bands.ts';
+import { claimedLock, programLane } from '../../../core/pictures/timeline/lanes/programs.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';

@@ -1,5 +1,5 @@
-import { viewOf, type RunView } from '../../../core/pictures/frame/figure/run.ts';
-import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
+import { viewOf, type RunView } from '../../../core/pictures/timeline/run-view.ts';
+import type { Figure } from '../../../core/pictures/timeline/figure.ts';
 import type { Scenario } from '../../../core/simulator/scenario/scenario.ts';
 import { runKeys } from '../../../core/analysis/search/run-keys.ts';
 import { findMappedFault, formatFaultSentence } from '../../../core/authoring/language/parse/convert-faults.ts';
@@ -8,7 +8,7 @@ import { simulate } from '../../../core/simulator/sim/simulate.ts';
 import { parse, run } from '../../../core/authoring/language/index.ts';
 import type { Setup } from '../../../core/authoring/language/build/setup.ts';
 import type { Script, Expectation } from '../../../core/authoring/language/parse/script.ts';
-import { wordsOf } from '../../../core/pictures/lanes/words-of.ts';
+import { wordsOf } from '../../../core/pictures/timeline/lanes/words-of.ts';
 import { onMap, type Sides, type MapPoint } from './danger-map.ts';
 import type { RunAt } from './survey-map.ts';
 import type { ScriptEvent, Counter } from '../../../core/authoring/language/parse/events.ts';

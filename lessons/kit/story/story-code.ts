@@ -1,6 +1,6 @@
 /** What a story needs to know about the stage's code: its topics, and what a fix changes. */
-import { listingsOf, type NamedListing } from '../../../core/pictures/stage/code-box.ts';
-import { type DiffLine, diffOf } from '../../../core/pictures/stage/code/changes.ts';
+import { listingsOf, type NamedListing } from '../../../core/pictures/stage/read/code-box.ts';
+import { type DiffLine, diffOf } from '../../../core/pictures/stage/read/code/changes.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline, variantOf } from '../model.ts';

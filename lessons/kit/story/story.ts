@@ -1,5 +1,5 @@
-import type { MachineMove } from '../../../core/pictures/frame/stage/stage.ts';
-import type { DiffLine } from '../../../core/pictures/stage/code/changes.ts';
+import type { MachineMove } from '../../../core/pictures/stage/stage.ts';
+import type { DiffLine } from '../../../core/pictures/stage/read/code/changes.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { BeatIds } from './beat-ids.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { describeStage } from '../../../core/pictures/frame/stage/describe.ts';
-import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
-import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
-import { instantAt } from '../../../core/pictures/frame/stage/track.ts';
+import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
+import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
+import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
+import { instantAt } from '../../../core/pictures/stage/track.ts';
 import breakers from '../../how-breakers-work/primer.ts';
 import retries from '../../how-retries-work/primer.ts';
 import { openBeat, playBeat } from '../fixtures/play-beat.ts';

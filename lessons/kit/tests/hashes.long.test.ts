@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { svgContent } from '../../../core/pictures/frame/figure/timeline-svg.ts';
+import { svgContent } from '../../../core/pictures/timeline/timeline-svg.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';
 import { isReleased } from '../fixtures/released.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { painterOf } from '../../../core/pictures/drawings/painters.ts';
 import { stepsOf } from '../../../core/analysis/facts/steps.ts';
-import { describeStage } from '../../../core/pictures/frame/stage/describe.ts';
-import { instantAt, type Instant } from '../../../core/pictures/frame/stage/track.ts';
+import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
+import { instantAt, type Instant } from '../../../core/pictures/stage/track.ts';
 import { textOf } from '../../../core/trace/fields.ts';
 import breaker from '../../circuit-breaker/lesson.ts';
 import kazoo from '../../kazoo-retry/lesson.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { painterOf } from '../../../core/pictures/drawings/painters.ts';
-import { planStage } from '../../../core/pictures/frame/stage/plan.ts';
+import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
 import idempotency from '../../idempotency/lesson.ts';
 import lockRecipe from '../../lock-recipe/lesson.ts';
 import { runOf } from '../fixtures/means.ts';

@@ -1,7 +1,7 @@
 /** The steps of the lessons that are told on the stage. Accept a change with `npx vitest run transcripts --update`. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { transcriptOf } from '../../../core/pictures/frame/stage/transcript.ts';
+import { transcriptOf } from '../../../core/pictures/stage/transcript.ts';
 import { run as runText } from '../../../core/authoring/language/index.ts';
 import { stageOfText } from '../../../core/authoring/language/stage.ts';
 import { parseDecision } from '../../../core/simulator/scenario/decision.ts';

@@ -4,14 +4,14 @@ import { actorsFor } from '../../../core/simulator/cast/groups.ts';
 import { homemadeLock } from '../../../core/simulator/cast/homemade-lock.ts';
 import { everyoneWakes, wokenAtOnce } from '../../../core/analysis/check/herd.ts';
 import { reached } from '../../../core/analysis/check/verdict.ts';
-import { total } from '../../../core/pictures/lanes/total.ts';
+import { total } from '../../../core/pictures/timeline/lanes/total.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { holding, lockHolder, resource } from '../../../core/simulator/cast/zookeeper.ts';
 import { crowding, namesOf } from '../cast.ts';
 import { count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
 import { requestsATurn } from '../checks.ts';
-import { waitingLine } from '../../../core/pictures/lanes/line.ts';
+import { waitingLine } from '../../../core/pictures/timeline/lanes/line.ts';
 
 const knobs = {
   workers: count('Workers', 20, { min: 2, max: 60 }, 'workers'),

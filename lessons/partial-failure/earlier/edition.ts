@@ -1,7 +1,7 @@
 import { asker } from '../../../core/simulator/cast/calls.ts';
 import { reached } from '../../../core/analysis/check/verdict.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
-import { askerLane } from '../../../core/pictures/lanes/calls.ts';
+import { askerLane } from '../../../core/pictures/timeline/lanes/calls.ts';
 import { quorumOf, type QuorumForm } from '../../../core/machines/quorum/quorum-of.ts';
 import type { Fault } from '../../../core/simulator/scenario/faults.ts';
 import type { Edition } from '../../kit/model.ts';

@@ -2,7 +2,7 @@
 
 import { actorsFor, named } from '../../../core/simulator/cast/groups.ts';
 import { type Check, reached } from '../../../core/analysis/check/verdict.ts';
-import { total } from '../../../core/pictures/lanes/total.ts';
+import { total } from '../../../core/pictures/timeline/lanes/total.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
 import { type Edition } from '../../kit/model.ts';

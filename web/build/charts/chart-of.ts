@@ -1,10 +1,10 @@
 import type { AnyStateMachine } from 'xstate';
-import { apiName, type Chart, type ChartGraph, type StaticChart } from '../../../core/pictures/frame/chart/chart.ts';
-import { columnLayout } from '../../../core/pictures/frame/chart/column-layout.ts';
-import type { Diagram, DiagramState, PlacedDiagram } from '../../../core/pictures/frame/chart/diagram.ts';
-import { overviewOf } from '../../../core/pictures/frame/chart/flat-overview.ts';
-import { type Elk, layOutDiagram } from '../../../core/pictures/frame/chart/lay-out-diagram.ts';
-import { machineTitle, shortWords, triggerWords } from '../../../core/pictures/frame/chart/words.ts';
+import { apiName, type Chart, type ChartGraph, type StaticChart } from '../../../core/pictures/statechart/chart.ts';
+import { columnLayout } from '../../../core/pictures/statechart/column-layout.ts';
+import type { Diagram, DiagramState, PlacedDiagram } from '../../../core/pictures/statechart/diagram.ts';
+import { overviewOf } from '../../../core/pictures/statechart/flat-overview.ts';
+import { type Elk, layOutDiagram } from '../../../core/pictures/statechart/lay-out-diagram.ts';
+import { machineTitle, shortWords, triggerWords } from '../../../core/pictures/statechart/words.ts';
 import { fits } from '../../../core/pictures/views/machine.ts';
 import { diagramOf } from '../../../core/node/own-machine/diagram.ts';
 import { formatList } from '../../../core/text/sentence.ts';

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { type AnyStateMachine, StateMachine } from 'xstate';
-import type { StaticChart } from '../../../core/pictures/frame/chart/chart.ts';
-import { machineTitle } from '../../../core/pictures/frame/chart/words.ts';
+import type { StaticChart } from '../../../core/pictures/statechart/chart.ts';
+import { machineTitle } from '../../../core/pictures/statechart/words.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import type { Model } from '../../../lessons/kit/model.ts';

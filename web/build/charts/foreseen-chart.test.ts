@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ChartGraph } from '../../../core/pictures/frame/chart/chart.ts';
-import { chartShapes, latestChange } from '../../../core/pictures/frame/chart/live.ts';
-import type { Shape } from '../../../core/pictures/frame/figure/shape.ts';
-import { instantAt } from '../../../core/pictures/frame/stage/track.ts';
+import type { ChartGraph } from '../../../core/pictures/statechart/chart.ts';
+import { chartShapes, latestChange } from '../../../core/pictures/statechart/live.ts';
+import type { Shape } from '../../../core/pictures/shapes/shape.ts';
+import { instantAt } from '../../../core/pictures/stage/track.ts';
 import breakers from '../../../lessons/how-breakers-work/primer.ts';
 import locks from '../../../lessons/how-locks-work/primer.ts';
 import retries from '../../../lessons/how-retries-work/primer.ts';

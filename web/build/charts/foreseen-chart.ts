@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
-import { arrowKey, type ChartGraph, eventName, shownMoves } from '../../../core/pictures/frame/chart/chart.ts';
-import { machineWords } from '../../../core/pictures/frame/chart/word-table.ts';
-import type { MachineMove } from '../../../core/pictures/frame/stage/stage.ts';
+import { arrowKey, type ChartGraph, eventName, shownMoves } from '../../../core/pictures/statechart/chart.ts';
+import { machineWords } from '../../../core/pictures/statechart/word-table.ts';
+import type { MachineMove } from '../../../core/pictures/stage/stage.ts';
 import { graphOf } from './graph.ts';
 
 /**

@@ -7,11 +7,11 @@ import {
   type ChartState,
   eventName,
   shownState,
-} from '../../../core/pictures/frame/chart/chart.ts';
-import { machineWords } from '../../../core/pictures/frame/chart/word-table.ts';
-import { type ChartTrigger, meansSuccess, shortWords } from '../../../core/pictures/frame/chart/words.ts';
-import type { Tone } from '../../../core/pictures/frame/figure/figure.ts';
-import { spaced, type StateMark } from '../../../core/pictures/frame/reading/words.ts';
+} from '../../../core/pictures/statechart/chart.ts';
+import { machineWords } from '../../../core/pictures/statechart/word-table.ts';
+import { type ChartTrigger, meansSuccess, shortWords } from '../../../core/pictures/statechart/words.ts';
+import type { Tone } from '../../../core/pictures/timeline/figure.ts';
+import { spaced, type StateMark } from '../../../core/pictures/words/state-words.ts';
 import { guardName } from '../../../core/kernel/guards.ts';
 
 const tones: Partial<Record<StateMark, Tone>> = {

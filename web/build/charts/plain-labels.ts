@@ -1,6 +1,6 @@
 /** Labels our own machines in English. */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import { guardWords, headlineOf, triggerWords } from '../../../core/pictures/frame/chart/words.ts';
+import { guardWords, headlineOf, triggerWords } from '../../../core/pictures/statechart/words.ts';
 import type { DiagramLabels } from '../../../core/node/own-machine/diagram.ts';
 import { ownWords, pathOf, toneOf, triggerOf } from './graph.ts';
 

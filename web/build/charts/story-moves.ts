@@ -1,6 +1,6 @@
 import type { AnyStateMachine } from 'xstate';
-import { type ChartGraph, shownMoves } from '../../../core/pictures/frame/chart/chart.ts';
-import type { MachineMove } from '../../../core/pictures/frame/stage/stage.ts';
+import { type ChartGraph, shownMoves } from '../../../core/pictures/statechart/chart.ts';
+import type { MachineMove } from '../../../core/pictures/stage/stage.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { actorsIn } from '../../../lessons/kit/run.ts';

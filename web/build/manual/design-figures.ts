@@ -1,6 +1,6 @@
 import { loadDesign } from '../../../core/authoring/design/load-design.ts';
 import { designJavaScript } from '../../../core/authoring/sandbox/design-javascript.ts';
-import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
+import { markupOf } from '../../../core/pictures/shapes/svg.ts';
 import { reportDesign } from '../../../core/node/design/report-design.ts';
 import { located } from '../../../core/node/docs/design-verdict.ts';
 import { fencesIn } from '../../../core/node/docs/fences.ts';

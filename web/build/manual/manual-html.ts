@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
-import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
+import { markupOf } from '../../../core/pictures/shapes/svg.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import { checkFigure } from '../../../core/node/docs/check-figure.ts';
 import { fenceKind } from '../../../core/node/docs/fences.ts';

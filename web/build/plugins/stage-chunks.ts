@@ -17,13 +17,13 @@ const roots: Readonly<Record<string, (id: string) => boolean>> = {
     'core/simulator/cast/visible-calls.ts',
   ]),
   stage: moduleList([
-    'core/pictures/frame/stage/picture.ts',
-    'core/pictures/frame/stage/describe.ts',
-    'core/pictures/frame/stage/processes.ts',
+    'core/pictures/stage/paint/picture.ts',
+    'core/pictures/stage/paint/describe.ts',
+    'core/pictures/stage/processes.ts',
     'web/stage/painter.ts',
     'web/player/RunStage.svelte',
   ]),
-  chart: moduleList(['core/pictures/frame/chart/live.ts']),
+  chart: moduleList(['core/pictures/statechart/live.ts']),
   'open-run': moduleList([
     'lessons/kit/source/open/beat-play.ts',
     'lessons/kit/source/open/bare-beat.ts',

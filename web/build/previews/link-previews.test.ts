@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wrapLines } from '../../../core/pictures/frame/figure/shape.ts';
+import { wrapLines } from '../../../core/pictures/shapes/shape.ts';
 import { lessons } from '../../../lessons/index.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
 import { posterOf } from '../runs.ts';

@@ -1,12 +1,12 @@
 /** What chats and social networks show for a link: the tags in a page's head, and the picture. */
-import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
-import { type Shape, wrapLines } from '../../../core/pictures/frame/figure/shape.ts';
-import { styleRules } from '../../../core/pictures/frame/figure/looks.ts';
-import { paintOf } from '../../../core/pictures/frame/figure/paint.ts';
-import { svgOf } from '../../../core/pictures/frame/figure/timeline-svg.ts';
-import { elementOf, markupOf } from '../../../core/pictures/frame/figure/svg.ts';
-import { stageRules } from '../../../core/pictures/frame/stage/looks.ts';
-import type { StageSize } from '../../../core/pictures/frame/stage/plan.ts';
+import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import { type Shape, wrapLines } from '../../../core/pictures/shapes/shape.ts';
+import { styleRules } from '../../../core/pictures/shapes/looks.ts';
+import { paintOf } from '../../../core/pictures/shapes/colours.ts';
+import { svgOf } from '../../../core/pictures/timeline/timeline-svg.ts';
+import { elementOf, markupOf } from '../../../core/pictures/shapes/svg.ts';
+import { stageRules } from '../../../core/pictures/stage/paint/looks.ts';
+import type { StageSize } from '../../../core/pictures/stage/paint/plan.ts';
 import { type Markup, markup, trusted } from '../../html.ts';
 import { untilAnswer } from '../until-answer.ts';
 

@@ -1,5 +1,5 @@
 /** A story as a document to read from top to bottom. The one-page lesson and the Markdown file both render it. */
-import { wholeDiffOf } from '../../../core/pictures/stage/code/changes.ts';
+import { wholeDiffOf } from '../../../core/pictures/stage/read/code/changes.ts';
 import { exercises } from '../../../lessons/exercises.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Beat, NewCase, Snippet, Story } from '../../../lessons/kit/story/story.ts';

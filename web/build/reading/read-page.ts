@@ -1,5 +1,5 @@
 /** `ID-read.html`: a whole lesson on one page, which needs no script. */
-import { stageLooks } from '../../../core/pictures/frame/stage/looks.ts';
+import { stageLooks } from '../../../core/pictures/stage/paint/looks.ts';
 import { lessons } from '../../../lessons/index.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Story } from '../../../lessons/kit/story/story.ts';

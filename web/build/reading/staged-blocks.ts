@@ -1,5 +1,5 @@
 /** A beat that the reader plays, retold for somebody who only reads: the tries are made for them, and compared in a table. */
-import type { DiffLine } from '../../../core/pictures/stage/code/changes.ts';
+import type { DiffLine } from '../../../core/pictures/stage/read/code/changes.ts';
 import { capitalize } from '../../../core/text/sentence.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { draggedValue, shownTries } from '../../../lessons/kit/source/finished/pick.ts';

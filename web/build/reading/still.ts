@@ -1,12 +1,12 @@
 /** A run's stage, timeline and code as HTML that needs no script. */
 import { painterOf } from '../../../core/pictures/drawings/painters.ts';
-import { describeStage } from '../../../core/pictures/frame/stage/describe.ts';
-import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
-import { codeGroups } from '../../../core/pictures/frame/stage/plan-code.ts';
-import { momentOf } from '../../../core/pictures/frame/stage/playback.ts';
-import { cursorShapes, stripShapes } from '../../../core/pictures/frame/strip/draw-strip.ts';
-import { figureStrip } from '../../../core/pictures/frame/strip/figure-strip.ts';
-import { planStrip } from '../../../core/pictures/frame/strip/plan-strip.ts';
+import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
+import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
+import { codeGroups } from '../../../core/pictures/stage/paint/plan-code.ts';
+import { momentOf } from '../../../core/pictures/stage/paint/playback.ts';
+import { cursorShapes, stripShapes } from '../../../core/pictures/strip/draw-strip.ts';
+import { figureStrip } from '../../../core/pictures/strip/figure-strip.ts';
+import { planStrip } from '../../../core/pictures/strip/plan-strip.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { restingAt } from '../../../lessons/kit/source/finished/still.ts';
 import { type Take, takeOf } from '../../../lessons/kit/source/finished/take.ts';

@@ -1,8 +1,8 @@
 <!-- The short menu for a pressed box or lane: freeze, cut off or kill one of its processes, or see its state machine. -->
 <script lang="ts">
-  import { hasChart } from '../../../core/pictures/frame/stage/has-chart.ts';
-  import type { Stage, StageBox } from '../../../core/pictures/frame/stage/stage.ts';
-  import { instantAt, valueAt } from '../../../core/pictures/frame/stage/track.ts';
+  import { hasChart } from '../../../core/pictures/stage/has-chart.ts';
+  import type { Stage, StageBox } from '../../../core/pictures/stage/stage.ts';
+  import { instantAt, valueAt } from '../../../core/pictures/stage/track.ts';
   import { faultKinds } from '../../../core/simulator/scenario/faults.ts';
   import { formatDuration } from '../../../core/text/duration.ts';
   import { justAfter, lastingOf } from '../../branches/decisions.ts';

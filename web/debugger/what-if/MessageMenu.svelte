@@ -1,7 +1,7 @@
 <!-- The faults that can be injected into one message. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
-  import type { Flight } from '../../../core/pictures/frame/views/messages.ts';
+  import type { Flight } from '../../../core/pictures/debugger/messages.ts';
   import Amount from './Amount.svelte';
   import { fitting, type MenuProps, messageOptions } from './options.ts';
   import OptionRow from './OptionRow.svelte';

@@ -1,12 +1,12 @@
 <!-- The “what if” menus: for a pressed box, lane or message, or for all that may happen next. -->
 <script lang="ts">
-  import type { Lane } from '../../../core/pictures/frame/figure/figure.ts';
-  import { lastOf } from '../../../core/pictures/frame/narration/why.ts';
-  import { processesOf } from '../../../core/pictures/frame/stage/processes.ts';
-  import type { StageBox, StageMessage } from '../../../core/pictures/frame/stage/stage.ts';
-  import type { TraceIndex } from '../../../core/pictures/frame/trace-index.ts';
-  import { type Flight, flightNamed, flightsBetween } from '../../../core/pictures/frame/views/messages.ts';
-  import { timersDueAt } from '../../../core/pictures/frame/views/timers.ts';
+  import type { Lane } from '../../../core/pictures/timeline/figure.ts';
+  import { lastOf } from '../../../core/pictures/stage/why.ts';
+  import { processesOf } from '../../../core/pictures/stage/processes.ts';
+  import type { StageBox, StageMessage } from '../../../core/pictures/stage/stage.ts';
+  import type { TraceIndex } from '../../../core/pictures/debugger/trace-index.ts';
+  import { type Flight, flightNamed, flightsBetween } from '../../../core/pictures/debugger/messages.ts';
+  import { timersDueAt } from '../../../core/pictures/debugger/timers.ts';
   import type { Decision } from '../../../core/simulator/scenario/decision.ts';
   import { formatDuration } from '../../../core/text/duration.ts';
   import { whoIs } from '../../../core/text/names.ts';

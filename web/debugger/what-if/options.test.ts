@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { indexTrace } from '../../../core/pictures/frame/trace-index.ts';
-import { burstRun, lockRun } from '../../../core/pictures/frame/fixtures/lock-run.ts';
+import { indexTrace } from '../../../core/pictures/debugger/trace-index.ts';
+import { burstRun, lockRun } from '../../../core/pictures/fixtures/lock-run.ts';
 import { formatDecision } from '../../../core/simulator/scenario/decision.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { dataOf } from '../../../lessons/kit/lesson-data.ts';

@@ -1,4 +1,4 @@
-import { type Flight, type Flights, flightsBetween } from '../../../core/pictures/frame/views/messages.ts';
+import { type Flight, type Flights, flightsBetween } from '../../../core/pictures/debugger/messages.ts';
 import type { Decision, FaultDecision } from '../../../core/simulator/scenario/decision.ts';
 import {
   canInject,
@@ -12,8 +12,8 @@ import {
 import { describeMessage } from '../../branches/decisions.ts';
 import { byName } from '../../../core/text/names.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
-import type { Due } from '../../../core/pictures/frame/views/timers.ts';
-import type { TraceIndex } from '../../../core/pictures/frame/trace-index.ts';
+import type { Due } from '../../../core/pictures/debugger/timers.ts';
+import type { TraceIndex } from '../../../core/pictures/debugger/trace-index.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { LessonData } from '../../../lessons/kit/lesson-data.ts';

@@ -1,6 +1,6 @@
 <!-- Shows the course in the page's link, or edits it. Without one, it offers the ready courses. -->
 <script lang="ts">
-  import { stageLooks } from '../../../core/pictures/frame/stage/looks.ts';
+  import { stageLooks } from '../../../core/pictures/stage/paint/looks.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { formatCourse, lessonOfStep, parseCourse, type Course } from './course.ts';
   import { isKnown } from './entries.ts';

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ColumnFields } from '../../../core/authoring/design/diagram/row-fields.ts';
-  import { svgFile, svgMargin } from '../../../core/pictures/frame/figure/in-page.ts';
-  import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
-  import { isDecisive, type Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
-  import { sequenceAtWidth } from '../../../core/pictures/frame/sequence/sequence-drawing.ts';
+  import { svgFile, svgMargin } from '../../../core/pictures/shapes/in-page.ts';
+  import { markupOf } from '../../../core/pictures/shapes/svg.ts';
+  import { isDecisive, type Sequence } from '../../../core/pictures/sequence/sequence.ts';
+  import { sequenceAtWidth } from '../../../core/pictures/sequence/sequence-drawing.ts';
   import { showSequence } from '../../../core/pictures/views/sequence.ts';
   import { keepInView } from '../../debugger/keep-in-view.ts';
   import { isTaken } from '../../player/keys.ts';

@@ -14,8 +14,8 @@ import {
   type CounterexampleReplay,
   type ReplayObstacle,
 } from '../../../core/authoring/design/search/replay.ts';
-import { excerptAtRow } from '../../../core/pictures/frame/sequence/excerpt.ts';
-import type { Sequence } from '../../../core/pictures/frame/sequence/sequence.ts';
+import { excerptAtRow } from '../../../core/pictures/sequence/excerpt.ts';
+import type { Sequence } from '../../../core/pictures/sequence/sequence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 
 export interface DesignJob {

@@ -1,6 +1,6 @@
 <!-- Two runs on one time axis, and where they diverge: two variants, two branches, or a run and a recording. -->
 <script lang="ts">
-  import { divergenceOf } from '../../../core/pictures/frame/branches/divergence.ts';
+  import { divergenceOf } from '../../../core/pictures/debugger/divergence.ts';
   import { formatClock } from '../../../core/text/duration.ts';
   import type { RunResult } from '../../run/job.ts';
   import type { ExploreState } from './visit.svelte.ts';

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { TraceIndex } from '../../../core/pictures/frame/trace-index.ts';
+import type { TraceIndex } from '../../../core/pictures/debugger/trace-index.ts';
 import { besideOf, type RunAddress, runKey } from '../../address/address.ts';
 import { describeDecisions } from '../../branches/decisions.ts';
 import type { RunResult } from '../../run/job.ts';

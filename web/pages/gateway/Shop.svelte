@@ -1,9 +1,9 @@
 <!-- The shop at this instant, drawn as on a lesson's stage. -->
 <script lang="ts">
-  import { describeStage } from '../../../core/pictures/frame/stage/describe.ts';
-  import { stageLooks } from '../../../core/pictures/frame/stage/looks.ts';
-  import { pictureOf } from '../../../core/pictures/frame/stage/picture.ts';
-  import { instantAt } from '../../../core/pictures/frame/stage/track.ts';
+  import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
+  import { stageLooks } from '../../../core/pictures/stage/paint/looks.ts';
+  import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
+  import { instantAt } from '../../../core/pictures/stage/track.ts';
   import type { GameSettings } from '../../../lessons/extras/gateway/rules.ts';
   import { planShop, shopStage } from '../../../lessons/extras/gateway/shop-stage.ts';
   import type { Tally } from '../../../lessons/extras/gateway/tally.ts';

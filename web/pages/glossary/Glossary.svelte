@@ -1,7 +1,7 @@
 <!-- The glossary: each term as the lessons use it, next to a run that shows it. -->
 <script lang="ts">
   import { drawn } from 'zootrope:glossary';
-  import { looks } from '../../../core/pictures/frame/figure/looks.ts';
+  import { looks } from '../../../core/pictures/shapes/looks.ts';
   import { glossary } from '../../../lessons/kit/story/glossary.ts';
 
   interface Props {

@@ -1,5 +1,5 @@
 import { render } from 'svelte/server';
-import { svgContent, describeInWords } from '../../../core/pictures/frame/figure/timeline-svg.ts';
+import { svgContent, describeInWords } from '../../../core/pictures/timeline/timeline-svg.ts';
 import { embeddedJson, type PageParts, responsiveSvg, toHtml, trusted } from '../../html.ts';
 import { openIncident } from './answer.ts';
 import type { ExampleIncident } from './file-selection.ts';

@@ -1,6 +1,6 @@
 import { contours } from 'd3-contour';
 import { scaleLinear } from 'd3-scale';
-import { px } from '../../../core/pictures/frame/figure/shape.ts';
+import { px } from '../../../core/pictures/shapes/shape.ts';
 import { harmsIn, sizeOf, type Survey } from '../../../lessons/kit/map/survey.ts';
 import { ticks } from 'd3-array';
 import type { MapLabels } from '../../../lessons/kit/map/atlas.ts';

@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
-import { colours } from '../../../core/pictures/frame/figure/paint.ts';
-import { wrapLines } from '../../../core/pictures/frame/figure/shape.ts';
+import { colours } from '../../../core/pictures/shapes/colours.ts';
+import { wrapLines } from '../../../core/pictures/shapes/shape.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import type { Atlas, MapNote, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { harmsIn } from '../../../lessons/kit/map/survey.ts';

@@ -1,6 +1,6 @@
 <!-- A primer's machine at rest, as a summary beside the ending's code. -->
 <script lang="ts">
-  import type { ChartGraph } from '../../../core/pictures/frame/chart/chart.ts';
+  import type { ChartGraph } from '../../../core/pictures/statechart/chart.ts';
   import type { BeatSource } from '../../player/beat-source.ts';
 
   interface Props {

@@ -1,5 +1,5 @@
 import type { Comparison } from '../../../core/analysis/check/comparison.ts';
-import type { DebuggedRun } from '../../../core/pictures/stage/debugged-run.ts';
+import type { DebuggedRun } from '../../../core/pictures/debugger/debugged-run.ts';
 import type { Trace, TraceHeader } from '../../../core/trace/record.ts';
 
 export interface ShownRun extends DebuggedRun {

@@ -4,7 +4,7 @@ import { compareTextRuns } from '../../../core/authoring/language/compare-runs.t
 import { run, type TextRun } from '../../../core/authoring/language/index.ts';
 import { coverageOf } from '../../../core/authoring/language/judge/untested.ts';
 import { annotateSteps, stagedRunOfText } from '../../../core/authoring/language/stage.ts';
-import { debuggedRun } from '../../../core/pictures/stage/debugged-run.ts';
+import { debuggedRun } from '../../../core/pictures/debugger/debugged-run.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { textFragment } from '../../address/text-link.ts';
 import type { ShownRun, TraceReading } from './opened-trace.ts';

@@ -1,7 +1,7 @@
 <!-- The reader’s own run: sentences on the left, the figure on the right, the verdict under the text. -->
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte';
-  import { extraHeight } from '../../../core/pictures/frame/figure/plan-notes.ts';
+  import { extraHeight } from '../../../core/pictures/timeline/plan-notes.ts';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { placeIn, textFragment, textIn } from '../../address/text-link.ts';
   import Figure from '../../figure/Figure.svelte';

@@ -1,5 +1,5 @@
 import { render } from 'svelte/server';
-import { svgContent } from '../../../core/pictures/frame/figure/timeline-svg.ts';
+import { svgContent } from '../../../core/pictures/timeline/timeline-svg.ts';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { embeddedJson, type PageParts, responsiveSvg, toHtml, trusted } from '../../html.ts';
 import { answerText } from './answer.ts';

@@ -1,7 +1,7 @@
-import type { Figure } from '../../../core/pictures/frame/figure/figure.ts';
-import { timelineDrawing } from '../../../core/pictures/frame/figure/timeline-drawing.ts';
-import { svgFile } from '../../../core/pictures/frame/figure/in-page.ts';
-import { markupOf } from '../../../core/pictures/frame/figure/svg.ts';
+import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import { timelineDrawing } from '../../../core/pictures/timeline/timeline-drawing.ts';
+import { svgFile } from '../../../core/pictures/shapes/in-page.ts';
+import { markupOf } from '../../../core/pictures/shapes/svg.ts';
 import { download, fileNameOf } from '../../views/share/download.ts';
 
 export function savePicture(figure: Figure, title: string | undefined): void {

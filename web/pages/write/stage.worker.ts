@@ -1,5 +1,5 @@
 /** A worker of its own, so that computing a stage never delays the verdict, and the page's first load doesn't pay for it. */
-import type { Instant } from '../../../core/pictures/frame/stage/track.ts';
+import type { Instant } from '../../../core/pictures/stage/track.ts';
 import { textWithDecision } from '../../../core/authoring/language/offer-faults.ts';
 import type { Decision } from '../../../core/simulator/scenario/decision.ts';
 import { nextTask, onJob } from '../../worker.ts';

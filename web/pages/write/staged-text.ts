@@ -1,9 +1,9 @@
-import { processesOf } from '../../../core/pictures/frame/stage/processes.ts';
-import type { Stage } from '../../../core/pictures/frame/stage/stage.ts';
+import { processesOf } from '../../../core/pictures/stage/processes.ts';
+import type { Stage } from '../../../core/pictures/stage/stage.ts';
 import { run } from '../../../core/authoring/language/index.ts';
 import { faultKindsOf, outlastingMs, type PlayedText } from '../../../core/authoring/language/offer-faults.ts';
 import { annotateSteps, stagedRunOfText, stepOfEvent } from '../../../core/authoring/language/stage.ts';
-import { type DebuggedRun, debuggedRun } from '../../../core/pictures/stage/debugged-run.ts';
+import { type DebuggedRun, debuggedRun } from '../../../core/pictures/debugger/debugged-run.ts';
 import type { PageFaults } from '../../debugger/what-if/options.ts';
 import { runWithoutFaultyExpectations } from './answer.ts';
 

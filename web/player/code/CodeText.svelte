@@ -1,6 +1,6 @@
 <!-- One line of code, wherever a story shows one. Colour is for state, so syntax gets only weight. -->
 <script lang="ts">
-  import type { ListedLine } from '../../../core/pictures/stage/code/changes.ts';
+  import type { ListedLine } from '../../../core/pictures/stage/read/code/changes.ts';
   import { tokensOf } from './tokens.ts';
 
   const { line }: { line: ListedLine } = $props();

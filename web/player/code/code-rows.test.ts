@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wholeDiffOf } from '../../../core/pictures/stage/code/changes.ts';
+import { wholeDiffOf } from '../../../core/pictures/stage/read/code/changes.ts';
 import { type CodeRow, excerptOf, withFolds } from './code-rows.ts';
 import { tokensOf } from './tokens.ts';
 

@@ -1,4 +1,4 @@
-import type { ListedLine } from '../../../core/pictures/stage/code/changes.ts';
+import type { ListedLine } from '../../../core/pictures/stage/read/code/changes.ts';
 
 /** A line of code at one moment of a run. */
 export interface CodeRow {

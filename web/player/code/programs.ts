@@ -1,10 +1,10 @@
 /** Reads the code of a stage's boxes, and what a moment of the run marks in it. */
-import { textWidth } from '../../../core/pictures/frame/figure/shape.ts';
-import { markOf } from '../../../core/pictures/frame/stage/pen.ts';
-import { codeGroupsApart, type CodeOwner } from '../../../core/pictures/frame/stage/plan-code.ts';
-import type { CardBox, Stage } from '../../../core/pictures/frame/stage/stage.ts';
-import { hasHappened, valueAt } from '../../../core/pictures/frame/stage/track.ts';
-import { type ListedLine, wholeDiffOf } from '../../../core/pictures/stage/code/changes.ts';
+import { textWidth } from '../../../core/pictures/shapes/shape.ts';
+import { markOf } from '../../../core/pictures/stage/paint/pen.ts';
+import { codeGroupsApart, type CodeOwner } from '../../../core/pictures/stage/paint/plan-code.ts';
+import type { CardBox, Stage } from '../../../core/pictures/stage/stage.ts';
+import { hasHappened, valueAt } from '../../../core/pictures/stage/track.ts';
+import { type ListedLine, wholeDiffOf } from '../../../core/pictures/stage/read/code/changes.ts';
 import type { CodeRow } from './code-rows.ts';
 
 type Now = Parameters<typeof valueAt>[1];

@@ -1,4 +1,4 @@
-import type { CodeLine } from '../../../core/pictures/frame/stage/stage.ts';
+import type { CodeLine } from '../../../core/pictures/stage/stage.ts';
 
 interface Token {
   text: string;

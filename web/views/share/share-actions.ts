@@ -1,4 +1,4 @@
-import { svgOf } from '../../../core/pictures/frame/figure/timeline-svg.ts';
+import { svgOf } from '../../../core/pictures/timeline/timeline-svg.ts';
 import { formatAddress, type RunAddress } from '../../address/address.ts';
 import { frameOf, snippetOf } from '../../embed/snippet.ts';
 import { copyText } from '../../storage/clipboard.ts';

@@ -1,8 +1,8 @@
 /** Ties the ends of bars to the rows that cause them. */
 import { bisect } from '../../../collections/bisect.ts';
-import type { Instant } from '../../../pictures/frame/stage/track.ts';
+import type { Instant } from '../../../pictures/stage/track.ts';
 import { narrator } from '../../../machines/program/design-protocol.ts';
-import type { TimedPeriod } from '../../../pictures/stage/sequence/entry.ts';
+import type { TimedPeriod } from '../../../pictures/sequence/rows/entry.ts';
 import type { BarSnap, DraftBar, DraftRow } from './draft.ts';
 import type { FaultDraft } from './faults.ts';
 import { sameInstantMs } from './journey.ts';

@@ -1,6 +1,6 @@
 /** Calls between participants: their arrows, the work between request and reply, and timeouts. */
 import { groupBy } from '../../../collections/group-by.ts';
-import type { Instant } from '../../../pictures/frame/stage/track.ts';
+import type { Instant } from '../../../pictures/stage/track.ts';
 import { type DesignMessage, narrator, resetMessage } from '../../../machines/program/design-protocol.ts';
 import { type DiagramDraft, type DraftBar, type DraftRow, noteAt } from './draft.ts';
 import { durationText } from './duration.ts';

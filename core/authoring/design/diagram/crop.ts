@@ -1,6 +1,6 @@
 /** Which rows of a run are drawn. */
 import { latencyMs } from '../../../machines/program/design-protocol.ts';
-import type { SequenceEntry, TimedPeriod } from '../../../pictures/stage/sequence/entry.ts';
+import type { SequenceEntry, TimedPeriod } from '../../../pictures/sequence/rows/entry.ts';
 import type { DesignRun } from '../design.ts';
 import type { DraftRow } from './draft.ts';
 import { latencyIn } from './journey.ts';

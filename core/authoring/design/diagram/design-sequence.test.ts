@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../../e2e/suite/sampled.ts';
-import { drawSequence } from '../../../pictures/frame/sequence/draw-sequence.ts';
+import { drawSequence } from '../../../pictures/sequence/draw-sequence.ts';
 import { designOf } from '../fixtures/design-of.ts';
 import { barsOf, diagramOf, transcriptOf } from '../fixtures/transcript.ts';
 import { designSequence } from './design-sequence.ts';

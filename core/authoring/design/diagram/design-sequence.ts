@@ -1,12 +1,7 @@
 /** The sequence diagram of a design. Its cases become alternatives, after the rows that they share. */
-import {
-  columnsOf,
-  type NoteRow,
-  type Sequence,
-  type SequenceOutcome,
-} from '../../../pictures/frame/sequence/sequence.ts';
+import { columnsOf, type NoteRow, type Sequence, type SequenceOutcome } from '../../../pictures/sequence/sequence.ts';
 import { narrator } from '../../../machines/program/design-protocol.ts';
-import type { SequenceLayout } from '../../../pictures/stage/sequence/lay-out.ts';
+import type { SequenceLayout } from '../../../pictures/sequence/rows/lay-out.ts';
 import type { DesignRun } from '../design.ts';
 import { runLayout } from './run-layout.ts';
 import { diagramSource } from './source.ts';

@@ -1,7 +1,7 @@
 /** Rows and bars as the readers find them, before they are ordered and folded. */
-import type { MessageRow, NoteRow, SequenceRow } from '../../../pictures/frame/sequence/sequence.ts';
+import type { MessageRow, NoteRow, SequenceRow } from '../../../pictures/sequence/sequence.ts';
 import { narrator, preludeMs } from '../../../machines/program/design-protocol.ts';
-import type { TimedPeriod } from '../../../pictures/stage/sequence/entry.ts';
+import type { TimedPeriod } from '../../../pictures/sequence/rows/entry.ts';
 import type { RunPoint } from './source.ts';
 
 export interface DraftRow {

@@ -1,12 +1,12 @@
 /** Freezes, crashes and partitions: a band on the lifeline, with a note at each end. A clock's jump is only a note. */
-import type { Instant } from '../../../pictures/frame/stage/track.ts';
+import type { Instant } from '../../../pictures/stage/track.ts';
 import {
   type Disturbance,
   type ImmediateFault,
   narrator,
   preludeMs,
 } from '../../../machines/program/design-protocol.ts';
-import { faultWords } from '../../../pictures/stage/sequence/wording.ts';
+import { faultWords } from '../../../pictures/sequence/rows/wording.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import type { FaultRecord } from '../../../trace/record.ts';
 import { arrowAt, type DiagramDraft, type DraftRow, joinDrafts, landmark, noteAt } from './draft.ts';

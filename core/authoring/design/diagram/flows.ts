@@ -1,6 +1,6 @@
 /** A participant that serves several calls at once says for whom it acts. */
 import { groupBy } from '../../../collections/group-by.ts';
-import { columnsOf } from '../../../pictures/frame/sequence/sequence.ts';
+import { columnsOf } from '../../../pictures/sequence/sequence.ts';
 import type { DesignCall } from './calls.ts';
 import type { DraftRow } from './draft.ts';
 import type { DiagramSource } from './source.ts';

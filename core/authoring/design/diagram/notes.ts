@@ -1,5 +1,5 @@
 /** What the author's code says about itself: notes, headings, statuses and labelled sleeps. */
-import { neutralTones } from '../../../pictures/frame/sequence/sequence.ts';
+import { neutralTones } from '../../../pictures/sequence/sequence.ts';
 import { codeAddress } from '../../../machines/program/design-protocol.ts';
 import { type DiagramDraft, joinDrafts, landmark, noteAt } from './draft.ts';
 import { durationText } from './duration.ts';

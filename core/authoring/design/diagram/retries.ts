@@ -1,8 +1,8 @@
 /** A retry's policy, numbered tries, timeouts and waits, read from the steps of its machine. */
-import type { Instant } from '../../../pictures/frame/stage/track.ts';
+import type { Instant } from '../../../pictures/stage/track.ts';
 import type { RetrySettings } from '../../../machines/program/design-protocol.ts';
 import { type Backoff, nextWait } from '../../../machines/retry/backoff.ts';
-import { backoffText, largestLimit } from '../../../pictures/stage/sequence/wording.ts';
+import { backoffText, largestLimit } from '../../../pictures/sequence/rows/wording.ts';
 import { textOf } from '../../../trace/fields.ts';
 import type { StepRecord } from '../../../trace/record.ts';
 import { type DraftRow, noteAt } from './draft.ts';

@@ -1,5 +1,5 @@
 /** The participants' fields after each row of a diagram. */
-import type { Sequence, SequenceRow } from '../../../pictures/frame/sequence/sequence.ts';
+import type { Sequence, SequenceRow } from '../../../pictures/sequence/sequence.ts';
 import type { DesignCase, DesignRun } from '../design.ts';
 
 export interface ColumnFields {

@@ -3,11 +3,11 @@
  *
  *   records ──a reader for each subject──▶ drafts ──order.ts──▶ entries ──crop.ts──▶ ──fold.ts, lay-out.ts──▶ rows
  */
-import { columnsOf } from '../../../pictures/frame/sequence/sequence.ts';
+import { columnsOf } from '../../../pictures/sequence/sequence.ts';
 import { narrator } from '../../../machines/program/design-protocol.ts';
-import type { SequenceEntry } from '../../../pictures/stage/sequence/entry.ts';
-import { fold, type FoldStyle } from '../../../pictures/stage/sequence/fold.ts';
-import { layOut, type SequenceLayout } from '../../../pictures/stage/sequence/lay-out.ts';
+import type { SequenceEntry } from '../../../pictures/sequence/rows/entry.ts';
+import { fold, type FoldStyle } from '../../../pictures/sequence/rows/fold.ts';
+import { layOut, type SequenceLayout } from '../../../pictures/sequence/rows/lay-out.ts';
 import { tieBars } from './bars.ts';
 import { readBreakers } from './breakers.ts';
 import { callsOf, readCalls } from './calls.ts';

@@ -1,7 +1,7 @@
 /** What lives as long as a ZooKeeper session: locks and ephemeral znodes, and the expiry that ends them. */
 import { groupBy } from '../../../collections/group-by.ts';
 import { narrator, zookeeperId } from '../../../machines/program/design-protocol.ts';
-import { expiryText, holderWords, standingLegend } from '../../../pictures/stage/sequence/wording.ts';
+import { expiryText, holderWords, standingLegend } from '../../../pictures/sequence/rows/wording.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { ZnodeRecord } from '../../../trace/record.ts';

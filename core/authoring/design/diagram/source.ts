@@ -1,7 +1,7 @@
 /** A run's records, indexed for the readers of this folder. */
 import { bisect } from '../../../collections/bisect.ts';
 import { groupBy } from '../../../collections/group-by.ts';
-import type { Instant } from '../../../pictures/frame/stage/track.ts';
+import type { Instant } from '../../../pictures/stage/track.ts';
 import type { DesignEffect, DesignMark, DesignScope } from '../../../machines/program/design-protocol.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { ArriveRecord, LostRecord, StepRecord } from '../../../trace/record.ts';

@@ -1,5 +1,5 @@
 /** How a run is judged: the decisive rows, the rows that end it, and the lines under the diagram. */
-import type { SequenceOutcome } from '../../../pictures/frame/sequence/sequence.ts';
+import type { SequenceOutcome } from '../../../pictures/sequence/sequence.ts';
 import { narrator, preludeMs } from '../../../machines/program/design-protocol.ts';
 import { formatList } from '../../../text/sentence.ts';
 import type { ClaimResult, DesignRun } from '../design.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { describeSequence } from '../../../pictures/frame/sequence/describe-sequence.ts';
-import { drawSequence } from '../../../pictures/frame/sequence/draw-sequence.ts';
-import { excerptAtRow } from '../../../pictures/frame/sequence/excerpt.ts';
-import { mermaidSequence } from '../../../pictures/frame/sequence/mermaid-sequence.ts';
+import { describeSequence } from '../../../pictures/sequence/describe-sequence.ts';
+import { drawSequence } from '../../../pictures/sequence/draw-sequence.ts';
+import { excerptAtRow } from '../../../pictures/sequence/excerpt.ts';
+import { mermaidSequence } from '../../../pictures/sequence/mermaid-sequence.ts';
 import type { Disturbance } from '../../../machines/program/design-protocol.ts';
 import { designSequence } from '../diagram/design-sequence.ts';
 import { designOf } from '../fixtures/design-of.ts';

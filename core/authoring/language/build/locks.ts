@@ -1,6 +1,6 @@
 import { storeLanes } from './naming.ts';
-import type { LaneOf, RunView } from '../../../pictures/frame/figure/run.ts';
-import { isIn } from '../../../pictures/frame/figure/spans.ts';
+import type { LaneOf, RunView } from '../../../pictures/timeline/run-view.ts';
+import { isIn } from '../../../pictures/timeline/spans.ts';
 import { formatList } from '../../../text/sentence.ts';
 import { holdingsOf, type Holding } from '../../../analysis/facts/holdings.ts';
 import { joinIntervals } from '../../../analysis/facts/intervals.ts';
@@ -9,14 +9,14 @@ import type { Actors } from '../../../kernel/actor.ts';
 import { lockMachine } from '../../../machines/lock/lock.ts';
 import { sessionActor } from '../../../simulator/cast/session.ts';
 import { kazooLockOf } from '../../../simulator/cast/kazoo.ts';
-import { bothHold } from '../../../pictures/lanes/bands.ts';
-import { beliefs, beliefsUntilGivingUp } from '../../../pictures/lanes/beliefs.ts';
-import { inLine, waitingLine } from '../../../pictures/lanes/line.ts';
-import { lock, lockSpans } from '../../../pictures/lanes/lock.ts';
-import { semaphore } from '../../../pictures/lanes/semaphore.ts';
-import { stopAt } from '../../../pictures/lanes/states.ts';
-import { stored } from '../../../pictures/lanes/stored.ts';
-import { total } from '../../../pictures/lanes/total.ts';
+import { bothHold } from '../../../pictures/timeline/lanes/bands.ts';
+import { beliefs, beliefsUntilGivingUp } from '../../../pictures/timeline/lanes/beliefs.ts';
+import { inLine, waitingLine } from '../../../pictures/timeline/lanes/line.ts';
+import { lock, lockSpans } from '../../../pictures/timeline/lanes/lock.ts';
+import { semaphore } from '../../../pictures/timeline/lanes/semaphore.ts';
+import { stopAt } from '../../../pictures/timeline/lanes/states.ts';
+import { stored } from '../../../pictures/timeline/lanes/stored.ts';
+import { total } from '../../../pictures/timeline/lanes/total.ts';
 import { crossingMs, deadlockBands, deadlocksIn, lockWaitsOf, whyNoDeadlock, type HoldingsAt } from './deadlocks.ts';
 import {
   exceedsKazoo,

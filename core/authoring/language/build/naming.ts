@@ -1,5 +1,5 @@
 /** How verdicts and figures refer to the participants, the store and the instants of a text. */
-import type { LaneOf } from '../../../pictures/frame/figure/run.ts';
+import type { LaneOf } from '../../../pictures/timeline/run-view.ts';
 import { formatClock, formatDuration, formatTimeOfDay } from '../../../text/duration.ts';
 import { nameOf, type Naming, whoIs, writtenName } from '../../../text/names.ts';
 import { capitalize } from '../../../text/sentence.ts';

@@ -1,10 +1,10 @@
 import { displayName } from './naming.ts';
-import type { LaneOf } from '../../../pictures/frame/figure/run.ts';
+import type { LaneOf } from '../../../pictures/timeline/run-view.ts';
 import type { Actors } from '../../../kernel/actor.ts';
-import { breaker, countsOfBreaker } from '../../../pictures/lanes/breaker.ts';
-import { service } from '../../../pictures/lanes/calls.ts';
-import { loadOutcomes } from '../../../pictures/lanes/outcomes.ts';
-import { callRows, serviceLoad } from '../../../pictures/lanes/overload.ts';
+import { breaker, countsOfBreaker } from '../../../pictures/timeline/lanes/breaker.ts';
+import { service } from '../../../pictures/timeline/lanes/calls.ts';
+import { loadOutcomes } from '../../../pictures/timeline/lanes/outcomes.ts';
+import { callRows, serviceLoad } from '../../../pictures/timeline/lanes/overload.ts';
 import { rateLimitLayer, workerQueue } from '../../../machines/stack/layers.ts';
 import { stack, type Layer } from '../../../machines/stack/stack.ts';
 import { flakyServiceMachine } from '../../../machines/workload/flaky-service.ts';

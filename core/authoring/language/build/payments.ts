@@ -6,7 +6,7 @@ import { corrected } from '../../../machines/retry/policy.ts';
 import { endpointLayer, retryLayer } from '../../../machines/stack/call-layers.ts';
 import { stack } from '../../../machines/stack/stack.ts';
 import { asker } from '../../../simulator/cast/calls.ts';
-import { attemptsLane, charges, withKeyedRetries } from '../../../pictures/lanes/payments.ts';
+import { attemptsLane, charges, withKeyedRetries } from '../../../pictures/timeline/lanes/payments.ts';
 import type { Fault } from '../../../simulator/scenario/faults.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import { limits } from '../parse/limits.ts';

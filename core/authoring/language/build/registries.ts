@@ -1,8 +1,8 @@
 import { readerPrefix } from './naming.ts';
 import type { Actors } from '../../../kernel/actor.ts';
 import { lookup, registered } from '../../../simulator/cast/registries.ts';
-import { harms } from '../../../pictures/lanes/bands.ts';
-import { entry, registration } from '../../../pictures/lanes/session.ts';
+import { harms } from '../../../pictures/timeline/lanes/bands.ts';
+import { entry, registration } from '../../../pictures/timeline/lanes/session.ts';
 import { findAction, rolesByPlace, type Participants } from './participants.ts';
 import { mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 

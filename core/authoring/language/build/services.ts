@@ -12,22 +12,22 @@ import {
   terminated,
   type ServiceFault,
 } from '../../../simulator/cast/services.ts';
-import { bothHold } from '../../../pictures/lanes/bands.ts';
-import { beliefsUntilGivingUp, leading, type BeliefSubject } from '../../../pictures/lanes/beliefs.ts';
-import { heldBy, stillHeldBy } from '../../../pictures/lanes/lock.ts';
-import { stored } from '../../../pictures/lanes/stored.ts';
+import { bothHold } from '../../../pictures/timeline/lanes/bands.ts';
+import { beliefsUntilGivingUp, leading, type BeliefSubject } from '../../../pictures/timeline/lanes/beliefs.ts';
+import { heldBy, stillHeldBy } from '../../../pictures/timeline/lanes/lock.ts';
+import { stored } from '../../../pictures/timeline/lanes/stored.ts';
 import { programActor, programAddress, programSetup, resourceActor } from './steps.ts';
 import { limits } from '../parse/limits.ts';
 import { checkServiceSupport, presetOf } from './service-support.ts';
 import type { FaultSentence } from '../parse/faults.ts';
-import type { Span } from '../../../pictures/frame/figure/figure.ts';
-import type { LaneOf } from '../../../pictures/frame/figure/run.ts';
+import type { Span } from '../../../pictures/timeline/figure.ts';
+import type { LaneOf } from '../../../pictures/timeline/run-view.ts';
 import { faultIntervals, faultRecordsOf } from '../../../analysis/facts/faults.ts';
 import { effectsIn, stepsOf } from '../../../analysis/facts/steps.ts';
-import { stopAt } from '../../../pictures/lanes/states.ts';
+import { stopAt } from '../../../pictures/timeline/lanes/states.ts';
 import { leasesOf } from '../../../analysis/facts/holdings.ts';
 import { fencingNumbersOf } from '../../../analysis/facts/fencing-numbers.ts';
-import { during, blank, isIn } from '../../../pictures/frame/figure/spans.ts';
+import { during, blank, isIn } from '../../../pictures/timeline/spans.ts';
 import {
   findAction,
   lockPaths,

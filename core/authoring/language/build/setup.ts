@@ -1,4 +1,4 @@
-import type { BandOf, LaneOf, RunView } from '../../../pictures/frame/figure/run.ts';
+import type { BandOf, LaneOf, RunView } from '../../../pictures/timeline/run-view.ts';
 import type { Naming } from '../../../text/names.ts';
 import type { Actors } from '../../../kernel/actor.ts';
 import { cutOff, injectableKinds, type Fault } from '../../../simulator/scenario/faults.ts';

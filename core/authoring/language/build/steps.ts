@@ -1,5 +1,5 @@
 /** The program of a client that takes locks: its steps, in the order of the text. It is the same on every service. */
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
 import type { Actors } from '../../../kernel/actor.ts';
 import { resourceMachine } from '../../../machines/lock/resource.ts';

@@ -5,7 +5,7 @@ import { deathOf } from '../../../analysis/facts/faults.ts';
 import { ownRequestsOf } from '../../../analysis/facts/requests.ts';
 import { stepsInto, stepsOf } from '../../../analysis/facts/steps.ts';
 import { checksTokens } from '../../../analysis/facts/writes.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { counted } from '../../../text/count.ts';
 import { machineOf, participantOf } from '../../../trace/participant-of.ts';
 import type { Setup } from '../build/setup.ts';

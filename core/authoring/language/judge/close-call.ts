@@ -1,5 +1,5 @@
 import { sessionRecordsOf } from '../../../analysis/facts/sessions.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Setup } from '../build/setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';

@@ -1,7 +1,7 @@
 /** A steady load above a limit does its harm sooner or later. A run that ends first says nothing about that harm. */
 import { throttlesOf } from '../../../analysis/facts/overload.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { numberOf } from '../../../trace/fields.ts';
 import {
   allActions,

@@ -1,5 +1,5 @@
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import type { Setup } from '../build/setup.ts';
 import type { TimedFault } from './next-fault.ts';
 import { nameInSentence } from './wording.ts';

@@ -9,8 +9,8 @@ import { effectsIn, type Interval, recordsOfKind, stepsOf } from '../../../analy
 import { ownRequestsOf } from '../../../analysis/facts/requests.ts';
 import { expiriesOf } from '../../../analysis/facts/sessions.ts';
 import { attemptsAt, callsTo } from '../../../analysis/facts/calls.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
-import { type StateMark, wordsFor } from '../../../pictures/frame/reading/words.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
+import { type StateMark, wordsFor } from '../../../pictures/words/state-words.ts';
 import { isServer } from '../../../simulator/scenario/faults.ts';
 import { counted } from '../../../text/count.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';

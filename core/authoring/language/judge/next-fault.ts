@@ -1,8 +1,8 @@
 /** Finds the time of a fault that waits for an event. */
 import { holdingsOf } from '../../../analysis/facts/holdings.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
-import { isIn } from '../../../pictures/frame/figure/spans.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
+import { isIn } from '../../../pictures/timeline/spans.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { Setup } from '../build/setup.ts';
 import { roles, type FaultSentence } from '../parse/faults.ts';

@@ -2,7 +2,7 @@
 import { breakerOf, breakerSteps } from '../../../analysis/facts/breaker.ts';
 import { callOutcomes, type CallOutcome } from '../../../analysis/facts/overload.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { numberOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';

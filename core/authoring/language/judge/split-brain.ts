@@ -2,8 +2,8 @@
 import { intersect, joinIntervals } from '../../../analysis/facts/intervals.ts';
 import { beliefsOf, findOverlaps, lapsesOf } from '../../../analysis/facts/overlaps.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
-import { isIn } from '../../../pictures/frame/figure/spans.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
+import { isIn } from '../../../pictures/timeline/spans.ts';
 import type { Setup } from '../build/setup.ts';
 import type { Assertion } from '../parse/script.ts';
 import { atWork, falseBeliefs, holdersOf, momentMs, strayWrites, timesOf } from './event-times.ts';

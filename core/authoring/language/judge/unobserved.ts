@@ -1,6 +1,6 @@
 /** Finds the lines of a text that are about something that its run on a real ZooKeeper couldn't see. */
 import { hiddenExpiriesOf, whyNoObserver } from '../../../analysis/facts/observed.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import type { Setup } from '../build/setup.ts';
 import type { Counter, ScriptEvent } from '../parse/events.ts';
 import { eventsIn, type Expectation, type ScheduledFault } from '../parse/script.ts';

@@ -1,7 +1,7 @@
 /** What a run leaves untested: faults that hit nothing, and expectations that it can't decide. */
 import { whyKeptOut } from '../../../analysis/check/kept-out.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { formatLongDuration } from '../../../text/duration.ts';
 import { formatList } from '../../../text/sentence.ts';
 import type { Setup } from '../build/setup.ts';

@@ -12,7 +12,7 @@ import { occurrences, tallyOf } from './occurrences.ts';
 import { formatInterval } from './wording.ts';
 import { coverageOf, type Coverage, type JudgedScript } from './untested.ts';
 import type { Judgement } from './judge.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import type { Setup } from '../build/setup.ts';
 
 /** The result of a text's run, in one sentence. */

@@ -3,7 +3,7 @@ import { displayName, storeWords } from '../build/naming.ts';
 import { counted } from '../../../text/count.ts';
 import { capitalize, formatList } from '../../../text/sentence.ts';
 import { formatDuration, formatTimeOfDay } from '../../../text/duration.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import { inPlural, isPlural } from '../parse/form.ts';
 import type { ScriptEvent } from '../parse/events.ts';

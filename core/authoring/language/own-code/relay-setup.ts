@@ -1,8 +1,8 @@
 /** A text's run of calls or payments, with a relay in place of each caller's policies. */
-import type { LaneOf } from '../../../pictures/frame/figure/run.ts';
+import type { LaneOf } from '../../../pictures/timeline/run-view.ts';
 import type { Actors } from '../../../kernel/actor.ts';
-import { callRows } from '../../../pictures/lanes/overload.ts';
-import { requestsLane, withRequestArrows } from '../../../pictures/lanes/requests.ts';
+import { callRows } from '../../../pictures/timeline/lanes/overload.ts';
+import { requestsLane, withRequestArrows } from '../../../pictures/timeline/lanes/requests.ts';
 import { endpointCallMachine } from '../../../machines/calls/endpoint-call.ts';
 import { relayMachine } from '../../../machines/calls/relay.ts';
 import { stack, type Layer } from '../../../machines/stack/stack.ts';

@@ -3,7 +3,7 @@ import { chargesOf } from '../../../analysis/facts/charges.ts';
 import { callOfTry, callOutcomes, type CallOutcome } from '../../../analysis/facts/overload.ts';
 import { connectionErrorOf, httpStatusOf, keyLabel, ownRequestsOf } from '../../../analysis/facts/requests.ts';
 import { stepsOf, type Step } from '../../../analysis/facts/steps.ts';
-import type { RunView } from '../../../pictures/frame/figure/run.ts';
+import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { counted } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';

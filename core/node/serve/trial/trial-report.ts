@@ -4,10 +4,10 @@
  */
 import * as v from 'valibot';
 import { groupBy } from '../../../collections/group-by.ts';
-import { svgFile } from '../../../pictures/frame/figure/in-page.ts';
-import { markupOf } from '../../../pictures/frame/figure/svg.ts';
-import { sequenceDrawings } from '../../../pictures/frame/sequence/sequence-drawing.ts';
-import type { Sequence, SequenceOutcome, SequencePeriod } from '../../../pictures/frame/sequence/sequence.ts';
+import { svgFile } from '../../../pictures/shapes/in-page.ts';
+import { markupOf } from '../../../pictures/shapes/svg.ts';
+import { sequenceDrawings } from '../../../pictures/sequence/sequence-drawing.ts';
+import type { Sequence, SequenceOutcome, SequencePeriod } from '../../../pictures/sequence/sequence.ts';
 import { capitalize } from '../../../text/sentence.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import { preciseDateMs } from '../../wire/date-ms.ts';

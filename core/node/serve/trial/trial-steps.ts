@@ -1,7 +1,7 @@
 /** A trial as a sequence diagram that can be stepped through. */
-import { svgInPage } from '../../../pictures/frame/figure/in-page.ts';
-import type { Sequence, SequenceRow } from '../../../pictures/frame/sequence/sequence.ts';
-import { sequenceDrawings } from '../../../pictures/frame/sequence/sequence-drawing.ts';
+import { svgInPage } from '../../../pictures/shapes/in-page.ts';
+import type { Sequence, SequenceRow } from '../../../pictures/sequence/sequence.ts';
+import { sequenceDrawings } from '../../../pictures/sequence/sequence-drawing.ts';
 import { queuePosition } from '../../../incidents/znode-paths.ts';
 import { formatClock } from '../../../text/duration.ts';
 import { capitalize } from '../../../text/sentence.ts';

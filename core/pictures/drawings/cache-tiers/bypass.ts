@@ -1,7 +1,7 @@
-import type { StageCache } from '../../frame/stage/parts/cache-data.ts';
-import { boxesOfKind } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
-import { type Instant, valueAt } from '../../frame/stage/track.ts';
+import type { StageCache } from '../../stage/cache-data.ts';
+import { boxesOfKind } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
+import { type Instant, valueAt } from '../../stage/track.ts';
 
 /** @returns the cache's usual part, which has the latencies by which it may skip the store. */
 export function cachePartOf(stage: Stage): StageCache | undefined {

@@ -1,6 +1,6 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
-import { clamp, frameOf, type Scene } from '../../frame/stage/scene.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
+import { clamp, frameOf, type Scene } from '../../stage/paint/scene.ts';
 import type { StageTiers } from './data.ts';
 
 /** The left and right of each column, as shares of the width. */

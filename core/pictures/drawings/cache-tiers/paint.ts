@@ -1,6 +1,6 @@
-import type { StoryDrawing } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
-import type { Instant } from '../../frame/stage/track.ts';
+import type { StoryDrawing } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
+import type { Instant } from '../../stage/track.ts';
 import { isSkipping } from './bypass.ts';
 import { countOf, fatesAt, freshnessAt, isHanging, queueAt, rateAt, type StageTiers } from './data.ts';
 import { drawCache, drawCustomers, drawSource, drawStore } from './draw-boxes.ts';

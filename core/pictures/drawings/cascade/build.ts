@@ -1,15 +1,15 @@
 /** Reads a cascade from a run. A call's id tells its tries: `ana/asker#1.3.2` is the second try of the third. */
 import { errorIn, isAnswered, isSuccess, requestsIn } from '../../../analysis/facts/calls.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import { columnsOf } from '../../frame/stage/plan-across.ts';
-import type { Stage, StageBox } from '../../frame/stage/stage.ts';
-import { setValue, type Track } from '../../frame/stage/track.ts';
+import { columnsOf } from '../../stage/paint/plan-across.ts';
+import type { Stage, StageBox } from '../../stage/stage.ts';
+import { setValue, type Track } from '../../stage/track.ts';
 import { applyToBudget, openingBalance, type RetryBudget, tokensLeft } from '../../../machines/retry/budget.ts';
-import { emits } from '../../stage/code/listing.ts';
-import { ownedBy } from '../../stage/code/program.ts';
-import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
-import { latest } from '../../stage/fold.ts';
-import type { Run } from '../../stage/run.ts';
+import { emits } from '../../stage/read/code/listing.ts';
+import { ownedBy } from '../../stage/read/code/program.ts';
+import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
+import { latest } from '../../stage/read/open-tracks.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import { type CascadeCall, type CascadeLayer, longestHopMs, type StageCascade } from './data.ts';
 

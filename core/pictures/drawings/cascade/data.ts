@@ -1,6 +1,6 @@
 import { bisect } from '../../../collections/bisect.ts';
 import { sum } from '../../../collections/sum.ts';
-import { type Instant, type Track, valueAt } from '../../frame/stage/track.ts';
+import { type Instant, type Track, valueAt } from '../../stage/track.ts';
 
 /**
  * Layers that each retry the next, drawn as a tree with a branch for each try. It replaces their cards and wires.

@@ -1,12 +1,12 @@
 /** The layers of a cascade: a column each, through which the tries fan out. A branch is dotted until a call takes it. */
 import { range } from '../../../collections/range.ts';
-import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { drawPlate } from '../../frame/stage/draw-card.ts';
-import { courseThrough } from '../../frame/stage/draw-flights.ts';
-import { drawStrand } from '../../frame/stage/draw-wires.ts';
-import { wasteTone } from '../../frame/stage/parts/work.ts';
-import { roomsOf } from '../../frame/stage/rooms.ts';
+import { type Box, textWidth } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { drawPlate } from '../../stage/paint/draw-card.ts';
+import { courseThrough } from '../../stage/paint/draw-flights.ts';
+import { drawStrand } from '../../stage/paint/draw-wires.ts';
+import { wasteTone } from '../../stage/paint/parts/work.ts';
+import { roomsOf } from '../../stage/paint/rooms.ts';
 import {
   baseline,
   type DrawBoxes,
@@ -18,9 +18,9 @@ import {
   type Scene,
   writeFitting,
   writeStretched,
-} from '../../frame/stage/scene.ts';
-import type { CardBox } from '../../frame/stage/stage.ts';
-import { valueAt } from '../../frame/stage/track.ts';
+} from '../../stage/paint/scene.ts';
+import type { CardBox } from '../../stage/stage.ts';
+import { valueAt } from '../../stage/track.ts';
 import { counted, formatCount } from '../../../text/count.ts';
 import { capitalize } from '../../../text/sentence.ts';
 import {

@@ -1,12 +1,12 @@
 /** The two ends of a cascade: a mark for each question, and the service's load and pile of calls. */
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { queueWords } from '../../frame/stage/call-words.ts';
-import { gridOf } from '../../frame/stage/dot-grids.ts';
-import { drawHeading, drawPlate } from '../../frame/stage/draw-card.ts';
-import { drawPanel } from '../../frame/stage/draw-panel.ts';
-import { wasteTone } from '../../frame/stage/parts/work.ts';
-import { roomsOf } from '../../frame/stage/rooms.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { queueWords } from '../../stage/paint/call-words.ts';
+import { gridOf } from '../../stage/paint/dot-grids.ts';
+import { drawHeading, drawPlate } from '../../stage/paint/draw-card.ts';
+import { drawPanel } from '../../stage/paint/draw-panel.ts';
+import { wasteTone } from '../../stage/paint/parts/work.ts';
+import { roomsOf } from '../../stage/paint/rooms.ts';
 import {
   baseline,
   clamp,
@@ -16,9 +16,9 @@ import {
   middleOf,
   type Scene,
   writeFitting,
-} from '../../frame/stage/scene.ts';
-import type { PanelBox, PartOf, StageQueue } from '../../frame/stage/stage.ts';
-import { hasHappened, indexAt, valueAt } from '../../frame/stage/track.ts';
+} from '../../stage/paint/scene.ts';
+import type { PanelBox, PartOf, StageQueue } from '../../stage/stage.ts';
+import { hasHappened, indexAt, valueAt } from '../../stage/track.ts';
 import { counted, formatCount } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { loadAt, madeBy, outcomeAt, type StageCascade } from './data.ts';

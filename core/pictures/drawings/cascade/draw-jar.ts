@@ -1,7 +1,7 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { middleOf, type Scene } from '../../frame/stage/scene.ts';
-import { recentChanges, type Track, valueAt } from '../../frame/stage/track.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { middleOf, type Scene } from '../../stage/paint/scene.ts';
+import { recentChanges, type Track, valueAt } from '../../stage/track.ts';
 
 const spendMs = 1200;
 const columns = 3;

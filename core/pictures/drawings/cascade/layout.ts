@@ -1,5 +1,5 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
 import type { StageCascade } from './data.ts';
 
 /** The columns' shares of the stage's width. The layers divide what is left. */

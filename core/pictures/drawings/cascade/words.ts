@@ -1,5 +1,5 @@
-import { jarWords } from '../../frame/stage/call-words.ts';
-import { type Instant, valueAt } from '../../frame/stage/track.ts';
+import { jarWords } from '../../stage/paint/call-words.ts';
+import { type Instant, valueAt } from '../../stage/track.ts';
 import { counted } from '../../../text/count.ts';
 import { callsMade, loadAt, type StageCascade } from './data.ts';
 

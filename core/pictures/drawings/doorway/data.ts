@@ -1,4 +1,4 @@
-import type { Track } from '../../frame/stage/track.ts';
+import type { Track } from '../../stage/track.ts';
 
 /**
  * Whatever limits a crowd's calls to a service, drawn as a wall across their wire. It replaces the stage's other boxes.

@@ -1,10 +1,10 @@
 /** The wall: what its limit counts, and the line that waits at it. */
-import type { Box } from '../../frame/figure/shape.ts';
-import { cross, type Point } from '../../frame/figure/canvas.ts';
-import { drawCaption } from '../../frame/stage/draw-caption.ts';
-import { polar } from '../../frame/stage/pen.ts';
-import { baseline, centreOf, frameOf, inset, middleOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';
-import { valueAt } from '../../frame/stage/track.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { cross, type Point } from '../../shapes/canvas.ts';
+import { drawCaption } from '../../stage/paint/draw-caption.ts';
+import { polar } from '../../stage/paint/pen.ts';
+import { baseline, centreOf, frameOf, inset, middleOf, type Scene, writeFitting } from '../../stage/paint/scene.ts';
+import { valueAt } from '../../stage/track.ts';
 import { doorwayId, type DoorwayLimit, type StageDoorway } from './data.ts';
 import { wallParts } from './layout.ts';
 import { countIn, holderAt, limitNames, limitWords, lineWords, phasesAt } from './words.ts';

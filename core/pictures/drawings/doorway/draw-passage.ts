@@ -1,11 +1,11 @@
 /** The ways through and around a doorway, and the messages on them. */
-import type { Point } from '../../frame/figure/canvas.ts';
-import { courseThrough, drawDot } from '../../frame/stage/draw-flights.ts';
-import { drawStrand } from '../../frame/stage/draw-wires.ts';
-import { arrowhead, baseline, centreOf, frameOf, middleOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';
-import { screenMsOf } from '../../frame/stage/screen-clock.ts';
-import type { StageFlight } from '../../frame/stage/stage.ts';
-import { hasHappened } from '../../frame/stage/track.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { courseThrough, drawDot } from '../../stage/paint/draw-flights.ts';
+import { drawStrand } from '../../stage/paint/draw-wires.ts';
+import { arrowhead, baseline, centreOf, frameOf, middleOf, type Scene, writeFitting } from '../../stage/paint/scene.ts';
+import { screenMsOf } from '../../stage/screen-clock.ts';
+import type { StageFlight } from '../../stage/stage.ts';
+import { hasHappened } from '../../stage/track.ts';
 import { doorwayId, type StageDoorway } from './data.ts';
 import { wallParts } from './layout.ts';
 import { countIn, phasesAt } from './words.ts';

@@ -1,11 +1,11 @@
 /** The service behind a doorway: how fast it is, a column of slots, and its refusals, level with the crowd's tally. */
-import { drawCaption } from '../../frame/stage/draw-caption.ts';
-import { drawHeading, drawPlate } from '../../frame/stage/draw-card.ts';
-import { drawSlots } from '../../frame/stage/parts/work.ts';
-import { roomsOf } from '../../frame/stage/rooms.ts';
-import { centreOf, drawStatus, frameOf, type Scene } from '../../frame/stage/scene.ts';
-import type { PanelBox } from '../../frame/stage/stage.ts';
-import { valueAt } from '../../frame/stage/track.ts';
+import { drawCaption } from '../../stage/paint/draw-caption.ts';
+import { drawHeading, drawPlate } from '../../stage/paint/draw-card.ts';
+import { drawSlots } from '../../stage/paint/parts/work.ts';
+import { roomsOf } from '../../stage/paint/rooms.ts';
+import { centreOf, drawStatus, frameOf, type Scene } from '../../stage/paint/scene.ts';
+import type { PanelBox } from '../../stage/stage.ts';
+import { valueAt } from '../../stage/track.ts';
 import { drawTally, tallyHeight } from './draw-visitors.ts';
 
 const lineHeight = 16;

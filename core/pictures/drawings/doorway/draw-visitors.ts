@@ -1,14 +1,14 @@
 /** The crowd in front of a doorway: a seat for each member, above a tally of them all. */
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { divide, stack } from '../../frame/stage/divide.ts';
-import { drawCaption } from '../../frame/stage/draw-caption.ts';
-import { drawHeading, drawPlate } from '../../frame/stage/draw-card.ts';
-import { seatsIn } from '../../frame/stage/draw-crowd.ts';
-import { shareLeft, tryAt } from '../../frame/stage/parts/tries.ts';
-import { roomsOf } from '../../frame/stage/rooms.ts';
-import { centreOf, frameOf, inset, type Scene } from '../../frame/stage/scene.ts';
-import type { CrowdBox } from '../../frame/stage/stage.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { divide, stack } from '../../stage/paint/divide.ts';
+import { drawCaption } from '../../stage/paint/draw-caption.ts';
+import { drawHeading, drawPlate } from '../../stage/paint/draw-card.ts';
+import { seatsIn } from '../../stage/paint/draw-crowd.ts';
+import { shareLeft, tryAt } from '../../stage/paint/parts/tries.ts';
+import { roomsOf } from '../../stage/paint/rooms.ts';
+import { centreOf, frameOf, inset, type Scene } from '../../stage/paint/scene.ts';
+import type { CrowdBox } from '../../stage/stage.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { StageDoorway, VisitPhase } from './data.ts';
 import { phasesAt, type TallyEntry, tallyOf } from './words.ts';

@@ -1,6 +1,6 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
 import { doorwayId, type DoorwayLimit, hasBypass, type StageDoorway } from './data.ts';
 
 /** Shares of the stage's width. */

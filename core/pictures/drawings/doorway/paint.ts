@@ -1,7 +1,7 @@
-import { drawCards } from '../../frame/stage/draw-boxes.ts';
-import { drawMessages } from '../../frame/stage/draw-messages.ts';
-import { boxesOfKind, type StoryDrawing } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import { drawCards } from '../../stage/paint/draw-boxes.ts';
+import { drawMessages } from '../../stage/paint/draw-messages.ts';
+import { boxesOfKind, type StoryDrawing } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
 import { doorwayId, type StageDoorway } from './data.ts';
 import { drawDoorway } from './draw-doorway.ts';
 import { drawPassingFlights, drawWays } from './draw-passage.ts';

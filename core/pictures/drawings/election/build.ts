@@ -8,13 +8,13 @@ import { checksTokens, writesOf } from '../../../analysis/facts/writes.ts';
 import { numberOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { Trace } from '../../../trace/record.ts';
-import type { ScreenClock } from '../../frame/stage/screen-clock.ts';
-import type { Stage, StageBox, StageSession, Status, Tier } from '../../frame/stage/stage.ts';
-import { setValue, type Track } from '../../frame/stage/track.ts';
-import { writtenValue } from '../../stage/boxes/stores.ts';
-import { addressesOf, inputOf } from '../../stage/code/listing.ts';
-import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
-import type { Run } from '../../stage/run.ts';
+import type { ScreenClock } from '../../stage/screen-clock.ts';
+import type { Stage, StageBox, StageSession, Status, Tier } from '../../stage/stage.ts';
+import { setValue, type Track } from '../../stage/track.ts';
+import { writtenValue } from '../../stage/read/boxes/stores.ts';
+import { addressesOf, inputOf } from '../../stage/read/code/listing.ts';
+import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
+import type { Run } from '../../stage/read/run.ts';
 import type { ElectionBoard, Minority, PriceOrder, Place, PlaceWatch, Trip } from './data.ts';
 
 const builder: DrawingBuilder<ElectionBoard> = {

@@ -6,8 +6,8 @@
  *   znode 2 ── Bo ───╱╲──▶ shop
  */
 import type { Interval } from '../../../analysis/facts/steps.ts';
-import type { StageSession } from '../../frame/stage/stage.ts';
-import type { Instant, Track } from '../../frame/stage/track.ts';
+import type { StageSession } from '../../stage/stage.ts';
+import type { Instant, Track } from '../../stage/track.ts';
 
 export interface ElectionBoard {
   /** Boxes. The candidates are in the order in which they first joined the line. */

@@ -1,10 +1,10 @@
 /** ZooKeeper's box: a ticket for each candidate's znode, or two copies of the line if its servers are cut apart. */
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { stack } from '../../frame/stage/divide.ts';
-import { drawCrown } from '../../frame/stage/draw-lock.ts';
-import { drawBreak } from '../../frame/stage/draw-wires.ts';
-import { markOf } from '../../frame/stage/pen.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { stack } from '../../stage/paint/divide.ts';
+import { drawCrown } from '../../stage/paint/draw-lock.ts';
+import { drawBreak } from '../../stage/paint/draw-wires.ts';
+import { markOf } from '../../stage/paint/pen.ts';
 import {
   arrowhead,
   baseline,
@@ -14,9 +14,9 @@ import {
   middleOf,
   type Scene,
   writeFitting,
-} from '../../frame/stage/scene.ts';
-import type { ZooKeeperBox } from '../../frame/stage/stage.ts';
-import { hasHappened, indexAt, valueAt } from '../../frame/stage/track.ts';
+} from '../../stage/paint/scene.ts';
+import type { ZooKeeperBox } from '../../stage/stage.ts';
+import { hasHappened, indexAt, valueAt } from '../../stage/track.ts';
 import { type ElectionBoard, firstIn, isDuring, type Minority, type Place, placeOf } from './data.ts';
 import { nameOf } from './words.ts';
 

@@ -1,10 +1,10 @@
 /** A receiver's price, a chart of its recent prices, and the highest token that it has seen. */
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { markOf } from '../../frame/stage/pen.ts';
-import { centreOf, clamp, drawTag, frameOf, inset, middleOf, type Scene } from '../../frame/stage/scene.ts';
-import type { PanelBox } from '../../frame/stage/stage.ts';
-import { hasHappened } from '../../frame/stage/track.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { markOf } from '../../stage/paint/pen.ts';
+import { centreOf, clamp, drawTag, frameOf, inset, middleOf, type Scene } from '../../stage/paint/scene.ts';
+import type { PanelBox } from '../../stage/stage.ts';
+import { hasHappened } from '../../stage/track.ts';
 import { type ElectionBoard, type PriceOrder, pricesIn } from './data.ts';
 
 /** The chart spans the time in which a leader gives this many orders. */

@@ -1,8 +1,8 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import { columnIn, stack } from '../../frame/stage/divide.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
-import { boxesOfKind, inset, type StoryDrawing } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { columnIn, stack } from '../../stage/paint/divide.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
+import { boxesOfKind, inset, type StoryDrawing } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
 import type { ElectionBoard } from './data.ts';
 import { drawCandidate, drawSessionWire } from './draw-candidates.ts';
 import { drawElector } from './draw-line.ts';

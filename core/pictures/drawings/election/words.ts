@@ -1,6 +1,6 @@
 /** What a screen reader hears about the line and the receivers. */
-import type { Stage } from '../../frame/stage/stage.ts';
-import { hasHappened, type Instant, valueAt } from '../../frame/stage/track.ts';
+import type { Stage } from '../../stage/stage.ts';
+import { hasHappened, type Instant, valueAt } from '../../stage/track.ts';
 import { type ElectionBoard, firstIn, isDuring, placeOf, pricesIn } from './data.ts';
 
 export function nameOf({ boxes }: Stage, id: string): string {

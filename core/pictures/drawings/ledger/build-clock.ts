@@ -1,5 +1,5 @@
-import type { ScreenClock } from '../../frame/stage/screen-clock.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import type { ScreenClock } from '../../stage/screen-clock.ts';
+import type { Stage } from '../../stage/stage.ts';
 
 /** On screen, a long wait keeps this much of its start and of its end. Its middle then passes in the same time. */
 const waitPartMs = 500;

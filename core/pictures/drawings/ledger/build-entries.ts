@@ -1,8 +1,8 @@
 /** What every ledger is made of. */
 import type { Transfer } from '../../../analysis/facts/messages.ts';
-import type { Tone } from '../../frame/figure/figure.ts';
-import { hasHappened, type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
-import type { Run } from '../../stage/run.ts';
+import type { Tone } from '../../timeline/figure.ts';
+import { hasHappened, type Instant, instantOf, type Track } from '../../stage/track.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { LedgerMessage, SlipContent } from './data.ts';
 

@@ -3,11 +3,11 @@ import { errorIn, isSuccess, requestsIn } from '../../../analysis/facts/calls.ts
 import { shipmentsIn } from '../../../analysis/facts/charges.ts';
 import { faultRecordsOf, killed } from '../../../analysis/facts/faults.ts';
 import { type Step, stepsOf } from '../../../analysis/facts/steps.ts';
-import { boxesOfKind } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
-import { instantOf } from '../../frame/stage/track.ts';
-import { beforeStart } from '../../stage/fold.ts';
-import type { Run } from '../../stage/run.ts';
+import { boxesOfKind } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
+import { instantOf } from '../../stage/track.ts';
+import { beforeStart } from '../../stage/read/open-tracks.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import { bankOf, customerOf, hasBank, paymentLine, paymentSlip, paymentsOf, totalOf } from './build-bank.ts';

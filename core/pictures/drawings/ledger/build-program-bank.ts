@@ -1,6 +1,6 @@
 /** The bank's side of a ledger of a reader's code, which may charge or only ask. */
 import type { Transfer } from '../../../analysis/facts/messages.ts';
-import type { Run } from '../../stage/run.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import { bankOf, chargeLine, paymentSlip } from './build-bank.ts';

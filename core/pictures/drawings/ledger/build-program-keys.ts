@@ -2,11 +2,11 @@
 import type { Transfer } from '../../../analysis/facts/messages.ts';
 import { actsOf } from '../../../analysis/facts/programs.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import { boxesOfKind } from '../../frame/stage/scene.ts';
-import type { CardBox, Stage, Status } from '../../frame/stage/stage.ts';
-import { hasHappened, type Instant, instantOf, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
-import { beforeStart } from '../../stage/fold.ts';
-import type { Run } from '../../stage/run.ts';
+import { boxesOfKind } from '../../stage/paint/scene.ts';
+import type { CardBox, Stage, Status } from '../../stage/stage.ts';
+import { hasHappened, type Instant, instantOf, setValue, type Track, valueAt } from '../../stage/track.ts';
+import { beforeStart } from '../../stage/read/open-tracks.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { excerpt } from '../../../text/excerpt.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';

@@ -2,9 +2,9 @@
 import type { Transfer } from '../../../analysis/facts/messages.ts';
 import { actsOf } from '../../../analysis/facts/programs.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { Stage, Status } from '../../frame/stage/stage.ts';
-import type { Instant } from '../../frame/stage/track.ts';
-import type { Run } from '../../stage/run.ts';
+import type { Stage, Status } from '../../stage/stage.ts';
+import type { Instant } from '../../stage/track.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { excerpt } from '../../../text/excerpt.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import { bankOf, failure, paying, pending, thanks } from './build-bank.ts';

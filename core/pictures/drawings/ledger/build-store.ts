@@ -1,7 +1,7 @@
 /** The key store's column of a ledger. */
-import type { Instant } from '../../frame/stage/track.ts';
-import { beforeStart } from '../../stage/fold.ts';
-import type { Run } from '../../stage/run.ts';
+import type { Instant } from '../../stage/track.ts';
+import { beforeStart } from '../../stage/read/open-tracks.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { excerpt } from '../../../text/excerpt.ts';
 import { fieldOf, numberOf, textOf } from '../../../trace/fields.ts';

@@ -1,12 +1,12 @@
 /** The ledger of one payment that a shop tries several times. */
 import { requestsIn } from '../../../analysis/facts/calls.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import { boxesOfKind } from '../../frame/stage/scene.ts';
-import type { Stage, StageTry } from '../../frame/stage/stage.ts';
-import type { Track } from '../../frame/stage/track.ts';
-import { addressOf } from '../../stage/code/listing.ts';
-import { beforeStart } from '../../stage/fold.ts';
-import type { Run } from '../../stage/run.ts';
+import { boxesOfKind } from '../../stage/paint/scene.ts';
+import type { Stage, StageTry } from '../../stage/stage.ts';
+import type { Track } from '../../stage/track.ts';
+import { addressOf } from '../../stage/read/code/listing.ts';
+import { beforeStart } from '../../stage/read/open-tracks.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import { bankOf, customerOf, hasBank, paymentLine, paymentSlip, paymentsOf } from './build-bank.ts';
 import { type Change, localMessage, timedOut, trackFrom } from './build-entries.ts';

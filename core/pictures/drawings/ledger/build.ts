@@ -1,5 +1,5 @@
-import type { StageBox } from '../../frame/stage/stage.ts';
-import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
+import type { StageBox } from '../../stage/stage.ts';
+import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
 import { withShortWaits } from './build-clock.ts';
 import { keysLedger } from './build-keys.ts';
 import { programKeysLedger } from './build-program-keys.ts';

@@ -5,9 +5,9 @@
  *   keys    store ═ servers ═ bank   customer   a row for each server that gets the same order
  *   stock   stock ═ orders ─ bank               a row for each take and undo
  */
-import type { Tone } from '../../frame/figure/figure.ts';
-import type { Status } from '../../frame/stage/status.ts';
-import type { Instant, Track } from '../../frame/stage/track.ts';
+import type { Tone } from '../../timeline/figure.ts';
+import type { Status } from '../../stage/status.ts';
+import type { Instant, Track } from '../../stage/track.ts';
 
 export interface StageLedger {
   layout: 'tries' | 'keys' | 'stock';

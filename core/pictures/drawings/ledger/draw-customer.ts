@@ -1,10 +1,10 @@
 /** A customer's phone, with the shop's page and the bank's notifications, and the parcels at her door. */
-import { type Box, textWidth, wrapLines } from '../../frame/figure/shape.ts';
-import { things } from '../../frame/stage/parts/thing.ts';
-import { faded, markOf } from '../../frame/stage/pen.ts';
-import { baseline, centreOf, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
-import { screenMsOf } from '../../frame/stage/screen-clock.ts';
-import { hasHappened, valueAt } from '../../frame/stage/track.ts';
+import { type Box, textWidth, wrapLines } from '../../shapes/shape.ts';
+import { things } from '../../stage/paint/parts/thing.ts';
+import { faded, markOf } from '../../stage/paint/pen.ts';
+import { baseline, centreOf, inset, type Scene, writeFitting } from '../../stage/paint/scene.ts';
+import { screenMsOf } from '../../stage/screen-clock.ts';
+import { hasHappened, valueAt } from '../../stage/track.ts';
 import { counted } from '../../../text/count.ts';
 import type { LedgerCustomer } from './data.ts';
 

@@ -1,9 +1,9 @@
-import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import { cross, type Point, type TextAnchor } from '../../frame/figure/canvas.ts';
-import { drawPlate } from '../../frame/stage/draw-card.ts';
-import { drawBook, drawShelfHeading } from '../../frame/stage/parts/shelf.ts';
-import { drawKeyShape } from '../../frame/stage/parts/thing.ts';
-import { markOf, mix } from '../../frame/stage/pen.ts';
+import { type Box, textWidth } from '../../shapes/shape.ts';
+import { cross, type Point, type TextAnchor } from '../../shapes/canvas.ts';
+import { drawPlate } from '../../stage/paint/draw-card.ts';
+import { drawBook, drawShelfHeading } from '../../stage/paint/parts/shelf.ts';
+import { drawKeyShape } from '../../stage/paint/parts/thing.ts';
+import { markOf, mix } from '../../stage/paint/pen.ts';
 import {
   arrowhead,
   baseline,
@@ -13,10 +13,10 @@ import {
   inset,
   type Scene,
   writeFitting,
-} from '../../frame/stage/scene.ts';
-import { screenMsOf } from '../../frame/stage/screen-clock.ts';
-import type { StageBox } from '../../frame/stage/stage.ts';
-import { hasHappened, type Instant, valueAt } from '../../frame/stage/track.ts';
+} from '../../stage/paint/scene.ts';
+import { screenMsOf } from '../../stage/screen-clock.ts';
+import type { StageBox } from '../../stage/stage.ts';
+import { hasHappened, type Instant, valueAt } from '../../stage/track.ts';
 import type { LedgerLine, LedgerMessage, LedgerRows, SlipContent, StageLedger } from './data.ts';
 import { drawCustomer } from './draw-customer.ts';
 import { drawSlip, drawSlipContent } from './draw-slip.ts';

@@ -1,10 +1,10 @@
 /** What a box has made of one request: an icon, a few words, and a note. */
-import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { drawShelfEntry } from '../../frame/stage/parts/shelf.ts';
-import { drawKeyShape } from '../../frame/stage/parts/thing.ts';
-import { seconds } from '../../frame/stage/pen.ts';
-import { baseline, centreOf, clamp, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import { type Box, textWidth } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { drawShelfEntry } from '../../stage/paint/parts/shelf.ts';
+import { drawKeyShape } from '../../stage/paint/parts/thing.ts';
+import { seconds } from '../../stage/paint/pen.ts';
+import { baseline, centreOf, clamp, inset, type Scene, writeFitting } from '../../stage/paint/scene.ts';
 import type { SlipContent } from './data.ts';
 
 /** A slip that has a box to itself grows to this height. */

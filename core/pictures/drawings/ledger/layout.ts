@@ -1,6 +1,6 @@
 import { sum } from '../../../collections/sum.ts';
-import type { Box } from '../../frame/figure/shape.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
 import type { LedgerRows, StageLedger } from './data.ts';
 
 /** Columns and the gaps between them, by turns, as shares of the width. */

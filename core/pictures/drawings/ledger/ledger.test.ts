@@ -5,8 +5,8 @@ import { runOf } from '../../../../lessons/kit/fixtures/means.ts';
 import type { Lesson } from '../../../../lessons/kit/lesson.ts';
 import { storyStage } from '../../../../lessons/kit/story-stage.ts';
 import partialFailure from '../../../../lessons/partial-failure/lesson.ts';
-import { pictureProblems } from '../../frame/fixtures/picture-problems.ts';
-import { describeStage } from '../../frame/stage/describe.ts';
+import { pictureProblems } from '../../fixtures/picture-problems.ts';
+import { describeStage } from '../../stage/paint/describe.ts';
 import { painterOf } from '../painters.ts';
 
 /** @returns what a box shows at the end of a run. */

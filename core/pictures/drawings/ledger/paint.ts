@@ -1,5 +1,5 @@
-import type { StoryDrawing } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import type { StoryDrawing } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
 import type { StageLedger } from './data.ts';
 import { drawLedgerBox, drawLedgerLine, drawTaps } from './draw-ledger.ts';
 import { ledgerFrames } from './layout.ts';

@@ -1,4 +1,4 @@
-import { hasHappened, type Instant, valueAt } from '../../frame/stage/track.ts';
+import { hasHappened, type Instant, valueAt } from '../../stage/track.ts';
 import { counted } from '../../../text/count.ts';
 import type { LedgerCustomer, SlipContent, StageLedger } from './data.ts';
 

@@ -1,10 +1,10 @@
 /** Reads from a run what a lone holder asks of a cluster, and how long it waits for that. */
 import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
 import { type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
-import type { CardBox, Stage, StageBox, StageRound } from '../../frame/stage/stage.ts';
-import { inputOf } from '../../stage/code/listing.ts';
-import type { BuiltDrawing } from '../../stage/drawing-builder.ts';
-import type { Run } from '../../stage/run.ts';
+import type { CardBox, Stage, StageBox, StageRound } from '../../stage/stage.ts';
+import { inputOf } from '../../stage/read/code/listing.ts';
+import type { BuiltDrawing } from '../../stage/read/drawing-builder.ts';
+import type { Run } from '../../stage/read/run.ts';
 import { textOf } from '../../../trace/fields.ts';
 import type { Trace } from '../../../trace/record.ts';
 import { boardWritesOf, countdownIn } from './build-parts.ts';

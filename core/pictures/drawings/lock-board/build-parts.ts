@@ -1,7 +1,7 @@
 /** What every lock board reads from a run. */
 import { type ResourceWrite, writesOf } from '../../../analysis/facts/writes.ts';
-import type { PartOf, Stage } from '../../frame/stage/stage.ts';
-import type { Run } from '../../stage/run.ts';
+import type { PartOf, Stage } from '../../stage/stage.ts';
+import type { Run } from '../../stage/read/run.ts';
 import type { BoardWrite } from './data.ts';
 
 /** @param id of a box that grants or holds a lock with a term. */

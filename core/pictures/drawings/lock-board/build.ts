@@ -1,5 +1,5 @@
-import { addressesOf } from '../../stage/code/listing.ts';
-import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
+import { addressesOf } from '../../stage/read/code/listing.ts';
+import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
 import { buildLeaseRounds } from './build-lease-rounds.ts';
 import { buildLeaseTerms } from './build-lease-terms.ts';
 import { buildLockRows } from './build-lock-rows.ts';

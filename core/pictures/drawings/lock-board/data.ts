@@ -1,7 +1,7 @@
 /** Pictures of locks that take the place of a story's wires and messages. */
 import type { Interval } from '../../../analysis/facts/steps.ts';
-import type { StageRound } from '../../frame/stage/stage.ts';
-import type { Instant, Track } from '../../frame/stage/track.ts';
+import type { StageRound } from '../../stage/stage.ts';
+import type { Instant, Track } from '../../stage/track.ts';
 
 export type LockBoard = LeaseRounds | LeaseTerms | LockRows;
 

@@ -1,14 +1,14 @@
 /** Each request to the cluster is a ballot between the two rows. The holder's row shows what it waits for them. */
 import { counted } from '../../../text/count.ts';
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { drawCard } from '../../frame/stage/draw-card.ts';
-import { drawPanel } from '../../frame/stage/draw-panel.ts';
-import { polar } from '../../frame/stage/pen.ts';
-import { roomsOf } from '../../frame/stage/rooms.ts';
-import { boxesOfKind, centreOf, type DrawBoxes, frameOf, type Scene } from '../../frame/stage/scene.ts';
-import type { PanelBox, StageRound } from '../../frame/stage/stage.ts';
-import { hasHappened } from '../../frame/stage/track.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { drawCard } from '../../stage/paint/draw-card.ts';
+import { drawPanel } from '../../stage/paint/draw-panel.ts';
+import { polar } from '../../stage/paint/pen.ts';
+import { roomsOf } from '../../stage/paint/rooms.ts';
+import { boxesOfKind, centreOf, type DrawBoxes, frameOf, type Scene } from '../../stage/paint/scene.ts';
+import type { PanelBox, StageRound } from '../../stage/stage.ts';
+import { hasHappened } from '../../stage/track.ts';
 import { type LeaseRounds, type LeaseTerm, nameOf } from './data.ts';
 import {
   drawTerm,

@@ -1,12 +1,12 @@
 /** A row for each lock service: its lock, the sign of life that it trusts, the two workers, and the store that it guards. */
 import type { Interval } from '../../../analysis/facts/steps.ts';
-import type { Tone } from '../../frame/figure/figure.ts';
-import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import { cross, hatch, type Point } from '../../frame/figure/canvas.ts';
-import { drawPadlock } from '../../frame/stage/draw-lock.ts';
-import { timeLeftMs } from '../../frame/stage/parts/countdown.ts';
-import { drawPaper } from '../../frame/stage/parts/page.ts';
-import { markOf } from '../../frame/stage/pen.ts';
+import type { Tone } from '../../timeline/figure.ts';
+import { type Box, textWidth } from '../../shapes/shape.ts';
+import { cross, hatch, type Point } from '../../shapes/canvas.ts';
+import { drawPadlock } from '../../stage/paint/draw-lock.ts';
+import { timeLeftMs } from '../../stage/paint/parts/countdown.ts';
+import { drawPaper } from '../../stage/paint/parts/page.ts';
+import { markOf } from '../../stage/paint/pen.ts';
 import {
   baseline,
   centreOf,
@@ -18,8 +18,8 @@ import {
   inset,
   type Scene,
   writeFitting,
-} from '../../frame/stage/scene.ts';
-import { hasHappened, valueAt } from '../../frame/stage/track.ts';
+} from '../../stage/paint/scene.ts';
+import { hasHappened, valueAt } from '../../stage/track.ts';
 import { formatRoughDuration } from '../../../text/duration.ts';
 import { type LockRow, type LockRows, nameOf, type RowWorker } from './data.ts';
 

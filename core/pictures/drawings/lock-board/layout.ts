@@ -1,6 +1,6 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import { columnIn } from '../../frame/stage/divide.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { columnIn } from '../../stage/paint/divide.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
 import type { LeaseRounds, LeaseTerms, LockBoard, LockRows } from './data.ts';
 
 const tallestRow = 100;

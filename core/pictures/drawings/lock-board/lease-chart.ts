@@ -1,8 +1,8 @@
 /** The time axis between a lease's boxes, and the bars and writes that both of its boards draw on it. */
-import type { Box } from '../../frame/figure/shape.ts';
-import { markOf } from '../../frame/stage/pen.ts';
-import { baseline, clamp, frameOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';
-import { hasHappened, valueAt } from '../../frame/stage/track.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { markOf } from '../../stage/paint/pen.ts';
+import { baseline, clamp, frameOf, type Scene, writeFitting } from '../../stage/paint/scene.ts';
+import { hasHappened, valueAt } from '../../stage/track.ts';
 import type { BoardWrite, LeaseRounds, LeaseTerm, LeaseTerms } from './data.ts';
 
 /** The axis is this many terms long, and then scrolls. */

@@ -1,7 +1,7 @@
 /** Picks the messages that explain a lock's line, and words them. */
 
 import type { Transfer } from '../../../analysis/facts/messages.ts';
-import { instantOf } from '../../frame/stage/track.ts';
+import { instantOf } from '../../stage/track.ts';
 import { fieldOf, operationOf, textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import { baseName } from '../../../zk/paths.ts';

@@ -3,9 +3,9 @@
 import { claimsOf } from '../../../analysis/facts/claims.ts';
 import { firstOverlap } from '../../../analysis/facts/programs.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { CardBox, CrowdBox, Status } from '../../frame/stage/stage.ts';
-import { hasHappened, type Instant, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
-import type { Run } from '../../stage/run.ts';
+import type { CardBox, CrowdBox, Status } from '../../stage/stage.ts';
+import { hasHappened, type Instant, setValue, type Track, valueAt } from '../../stage/track.ts';
+import type { Run } from '../../stage/read/run.ts';
 
 const intruding: Status = { text: 'works without the lock', short: 'works, no lock', tone: 'harm', isFalse: true };
 

@@ -1,6 +1,6 @@
 /** A lock's line, for stories in which its znodes decide: each is a large ticket, level with its owner's card. */
-import type { Lifetime, StageWatch, Status } from '../../frame/stage/status.ts';
-import { hasHappened, type Instant, type Track } from '../../frame/stage/track.ts';
+import type { Lifetime, StageWatch, Status } from '../../stage/status.ts';
+import { hasHappened, type Instant, type Track } from '../../stage/track.ts';
 
 export interface StageTickets {
   /** In the order of their creation. A card has one at a time. */

@@ -1,6 +1,6 @@
-import { textWidth } from '../../frame/figure/shape.ts';
-import { cross, type Point } from '../../frame/figure/canvas.ts';
-import { routeOf } from '../../frame/stage/routes.ts';
+import { textWidth } from '../../shapes/shape.ts';
+import { cross, type Point } from '../../shapes/canvas.ts';
+import { routeOf } from '../../stage/paint/routes.ts';
 import {
   arrowhead,
   baseline,
@@ -10,7 +10,7 @@ import {
   frameOf,
   type Scene,
   writeFitting,
-} from '../../frame/stage/scene.ts';
+} from '../../stage/paint/scene.ts';
 import { type CountedReceipt, receiptsOn, type StageReceipt } from './data.ts';
 
 /** A message, and the one that led to it. */

@@ -1,9 +1,9 @@
-import { type Box, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { drawPadlock } from '../../frame/stage/draw-lock.ts';
-import { drawSession } from '../../frame/stage/draw-session.ts';
-import { markOf } from '../../frame/stage/pen.ts';
-import { columnOf, type WireRoute } from '../../frame/stage/routes.ts';
+import { type Box, textWidth } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { drawPadlock } from '../../stage/paint/draw-lock.ts';
+import { drawSession } from '../../stage/paint/draw-session.ts';
+import { markOf } from '../../stage/paint/pen.ts';
+import { columnOf, type WireRoute } from '../../stage/paint/routes.ts';
 import {
   arrowhead,
   baseline,
@@ -16,9 +16,9 @@ import {
   middleOf,
   type Scene,
   writeFitting,
-} from '../../frame/stage/scene.ts';
-import type { StageWatch, ZooKeeperBox } from '../../frame/stage/stage.ts';
-import { hasHappened, valueAt } from '../../frame/stage/track.ts';
+} from '../../stage/paint/scene.ts';
+import type { StageWatch, ZooKeeperBox } from '../../stage/stage.ts';
+import { hasHappened, valueAt } from '../../stage/track.ts';
 import { formatRoughDuration } from '../../../text/duration.ts';
 import type { StageTicket, StageTickets } from './data.ts';
 

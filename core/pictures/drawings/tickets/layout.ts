@@ -1,7 +1,7 @@
 /** The frames of a stage whose znodes are tickets. */
-import type { Box } from '../../frame/figure/shape.ts';
-import { columnIn } from '../../frame/stage/divide.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { columnIn } from '../../stage/paint/divide.ts';
+import type { Stage } from '../../stage/stage.ts';
 
 /** Where a tier begins and ends, as shares of the stage's width or height. */
 type Extents = Record<'above' | 'code' | 'below', readonly [from: number, to: number]>;

@@ -1,8 +1,8 @@
-import { drawFlights } from '../../frame/stage/draw-flights.ts';
-import { drawMessages } from '../../frame/stage/draw-messages.ts';
-import type { StoryDrawing } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
-import { valueAt } from '../../frame/stage/track.ts';
+import { drawFlights } from '../../stage/paint/draw-flights.ts';
+import { drawMessages } from '../../stage/paint/draw-messages.ts';
+import type { StoryDrawing } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
+import { valueAt } from '../../stage/track.ts';
 import { receiptsOn, type StageTickets } from './data.ts';
 import { drawReceipts } from './draw-receipts.ts';
 import { drawTickets } from './draw-tickets.ts';

@@ -1,5 +1,5 @@
-import type { Stage } from '../../frame/stage/stage.ts';
-import { hasHappened, type Instant, valueAt } from '../../frame/stage/track.ts';
+import type { Stage } from '../../stage/stage.ts';
+import { hasHappened, type Instant, valueAt } from '../../stage/track.ts';
 import { receiptsOn, type StageTickets } from './data.ts';
 
 /** @returns for a screen reader, what the tickets add to the znodes that exist: those that are gone, and the receipts. */

@@ -1,7 +1,7 @@
-import type { Tone } from '../../frame/figure/figure.ts';
-import { px, textWidth } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { seconds } from '../../frame/stage/pen.ts';
+import type { Tone } from '../../timeline/figure.ts';
+import { px, textWidth } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { seconds } from '../../stage/paint/pen.ts';
 import {
   arrowhead,
   baseline,
@@ -12,7 +12,7 @@ import {
   inset,
   type Scene,
   writeFitting,
-} from '../../frame/stage/scene.ts';
+} from '../../stage/paint/scene.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Clerk, Site, StageReplicas } from './data.ts';
 

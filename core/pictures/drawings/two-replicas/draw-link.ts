@@ -1,5 +1,5 @@
-import { cross } from '../../frame/figure/canvas.ts';
-import { seconds } from '../../frame/stage/pen.ts';
+import { cross } from '../../shapes/canvas.ts';
+import { seconds } from '../../stage/paint/pen.ts';
 import {
   arrowhead,
   baseline,
@@ -10,7 +10,7 @@ import {
   type Scene,
   tagWidth,
   writeFitting,
-} from '../../frame/stage/scene.ts';
+} from '../../stage/paint/scene.ts';
 import type { StageReplicas } from './data.ts';
 
 interface Link {

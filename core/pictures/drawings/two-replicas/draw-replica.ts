@@ -1,7 +1,7 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { polar } from '../../frame/stage/pen.ts';
-import { baseline, centreOf, clamp, frameOf, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { polar } from '../../stage/paint/pen.ts';
+import { baseline, centreOf, clamp, frameOf, inset, type Scene, writeFitting } from '../../stage/paint/scene.ts';
 import { clockError, type Site, type Slip, type StageReplicas, comparisonAt } from './data.ts';
 
 /** One turn of the hand, so that it points at 5 after five seconds. */

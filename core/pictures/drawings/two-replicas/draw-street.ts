@@ -1,7 +1,7 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { ease } from '../../frame/stage/pen.ts';
-import { drawTag, frameOf, type Scene } from '../../frame/stage/scene.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { ease } from '../../stage/paint/pen.ts';
+import { drawTag, frameOf, type Scene } from '../../stage/paint/scene.ts';
 import { parcelFate, type StageReplicas } from './data.ts';
 
 /** Where things stand, as shares of the street's length. */

@@ -1,7 +1,7 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
-import { clamp, inset, type Scene, type StoryDrawing } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
+import { clamp, inset, type Scene, type StoryDrawing } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
 import { clockError, parcelFate, type StageReplicas, comparisonAt } from './data.ts';
 import { clerkStatus, drawClerk, drawPhoneCall } from './draw-clerks.ts';
 import { drawLink, drawMessages } from './draw-link.ts';

@@ -3,8 +3,8 @@ import clocks from '../../../../lessons/clocks/lesson.ts';
 import { embeddedStage } from '../../../../lessons/kit/embedded-stage.ts';
 import { runOf } from '../../../../lessons/kit/fixtures/means.ts';
 import { storyStage } from '../../../../lessons/kit/story-stage.ts';
-import { crampedTexts, pictureProblems, stageSizes } from '../../frame/fixtures/picture-problems.ts';
-import { describeStage } from '../../frame/stage/describe.ts';
+import { crampedTexts, pictureProblems, stageSizes } from '../../fixtures/picture-problems.ts';
+import { describeStage } from '../../stage/paint/describe.ts';
 import builder from './build.ts';
 import paint from './paint.ts';
 

@@ -1,6 +1,6 @@
 /** ZooKeeper's queue, the customers, and a thread from each waiting caller to its read. */
-import { cross } from '../../frame/figure/canvas.ts';
-import { inset, type Scene } from '../../frame/stage/scene.ts';
+import { cross } from '../../shapes/canvas.ts';
+import { inset, type Scene } from '../../stage/paint/scene.ts';
 import { countCustomers, fatesAt, type QueuedRead, queueAt, type StageWorkerPool } from './data.ts';
 import { panelOf, rowY, seatOf, seatRadius, slotOf, writeAcross } from './layout.ts';
 

@@ -1,7 +1,7 @@
 /** A row for each worker, on a scale of how long its call has taken. */
-import { textWidth } from '../../frame/figure/shape.ts';
-import { seconds } from '../../frame/stage/pen.ts';
-import { baseline, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import { textWidth } from '../../shapes/shape.ts';
+import { seconds } from '../../stage/paint/pen.ts';
+import { baseline, inset, type Scene, writeFitting } from '../../stage/paint/scene.ts';
 import {
   type WorkerActivity,
   countWorkers,

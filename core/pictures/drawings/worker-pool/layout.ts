@@ -1,7 +1,7 @@
-import type { Box } from '../../frame/figure/shape.ts';
-import type { Point } from '../../frame/figure/canvas.ts';
-import { phoneWidth } from '../../frame/stage/phone.ts';
-import { baseline, frameOf, inset, middleOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import type { Box } from '../../shapes/shape.ts';
+import type { Point } from '../../shapes/canvas.ts';
+import { phoneWidth } from '../../stage/paint/phone.ts';
+import { baseline, frameOf, inset, middleOf, type Scene, writeFitting } from '../../stage/paint/scene.ts';
 import type { StageWorkerPool } from './data.ts';
 
 type Part = keyof StageWorkerPool['boxes'];

@@ -1,5 +1,5 @@
-import type { StoryDrawing } from '../../frame/stage/scene.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import type { StoryDrawing } from '../../stage/paint/scene.ts';
+import type { Stage } from '../../stage/stage.ts';
 import { countCustomers, countWorkers, queueAt, type StageWorkerPool } from './data.ts';
 import { drawCustomers, drawQueue, drawThreads } from './draw-queue.ts';
 import { drawWorkers } from './draw-workers.ts';

@@ -19,7 +19,7 @@ import { endpointCallMachine } from '../../../../core/machines/calls/endpoint-ca
 import { flakyServiceMachine } from '../../../../core/machines/workload/flaky-service.ts';
 import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { networkKnobs, setOf, staged, tally } from '../set.ts';
-import { activityLane } from '../../../../core/pictures/lanes/states.ts';
+import { activityLane } from '../../../../core/pictures/timeline/lanes/states.ts';
 
 const knobs = {
   reads: count('Reads', 60, { min: 1, max: 1000 }, 'reads'),

@@ -1,14 +1,14 @@
 /** Nodes that write and exchange messages, and stamp each event with four clocks: wall, Lamport, vector and hybrid. */
 
 import { actorsFor, named } from '../../../../core/simulator/cast/groups.ts';
-import type { LaneOf } from '../../../../core/pictures/frame/figure/run.ts';
+import type { LaneOf } from '../../../../core/pictures/timeline/run-view.ts';
 import { stepsOf, stepsWith } from '../../../../core/analysis/facts/steps.ts';
 import { nameOf } from '../../../../core/text/names.ts';
 import { clockNodeMachine } from '../../../../core/machines/clock/node.ts';
 import { hybridAsWritten, hybridCorrected, type HybridRules } from '../../../../core/machines/clock/hybrid-clock.ts';
 import { trueClock } from '../../../../core/machines/clock/clocks.ts';
 import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
-import { arrowsOf } from '../../../../core/pictures/lanes/messages.ts';
+import { arrowsOf } from '../../../../core/pictures/timeline/lanes/messages.ts';
 import { choice, count, ms } from '../../../kit/knobs.ts';
 import { networkKnobs, setOf, staged, tally } from '../set.ts';
 

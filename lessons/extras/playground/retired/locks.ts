@@ -3,10 +3,10 @@
 import { actorsFor } from '../../../../core/simulator/cast/groups.ts';
 import { kazooLockHolder, lockHolder, resource } from '../../../../core/simulator/cast/zookeeper.ts';
 import { stepsInto } from '../../../../core/analysis/facts/steps.ts';
-import { bothHold } from '../../../../core/pictures/lanes/bands.ts';
-import { beliefs } from '../../../../core/pictures/lanes/beliefs.ts';
-import { lock } from '../../../../core/pictures/lanes/lock.ts';
-import { stored } from '../../../../core/pictures/lanes/stored.ts';
+import { bothHold } from '../../../../core/pictures/timeline/lanes/bands.ts';
+import { beliefs } from '../../../../core/pictures/timeline/lanes/beliefs.ts';
+import { lock } from '../../../../core/pictures/timeline/lanes/lock.ts';
+import { stored } from '../../../../core/pictures/timeline/lanes/stored.ts';
 import { type Scenario, startCue } from '../../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms, sessionTimeoutKnob } from '../../../kit/knobs.ts';
 import { inWords, topic, who } from '../../../kit/outcome/note.ts';

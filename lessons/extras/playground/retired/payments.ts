@@ -9,7 +9,7 @@ import { idempotencyStoreMachine } from '../../../../core/machines/idempotency/s
 import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../../../kit/knobs.ts';
 import { networkKnobs, setOf, staged } from '../set.ts';
-import { activityLane } from '../../../../core/pictures/lanes/states.ts';
+import { activityLane } from '../../../../core/pictures/timeline/lanes/states.ts';
 import { chargeCount } from '../../../kit/outcome/calls.ts';
 
 const knobs = {

@@ -10,7 +10,7 @@ import { sagaMachine } from '../../../../core/machines/quorum/saga.ts';
 import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { choice, count, ms } from '../../../kit/knobs.ts';
 import { networkKnobs, setOf, staged, tally } from '../set.ts';
-import { activityLane } from '../../../../core/pictures/lanes/states.ts';
+import { activityLane } from '../../../../core/pictures/timeline/lanes/states.ts';
 import { stepsWith } from '../../../../core/analysis/facts/steps.ts';
 
 const knobs = {

@@ -1,7 +1,7 @@
 /** Ways to handle a failed call: no retry, the published retry, the corrected one, and related policies. */
 
 import { flakyService } from '../../../../core/simulator/cast/breaker.ts';
-import { service } from '../../../../core/pictures/lanes/calls.ts';
+import { service } from '../../../../core/pictures/timeline/lanes/calls.ts';
 import { kazoo211, kazoo28 } from '../../../../core/machines/retry/kazoo-presets.ts';
 import {
   endpointLayer,

@@ -2,7 +2,7 @@
 
 import { count, ms } from '../../../kit/knobs.ts';
 import { actorsFor } from '../../../../core/simulator/cast/groups.ts';
-import { connection } from '../../../../core/pictures/lanes/session.ts';
+import { connection } from '../../../../core/pictures/timeline/lanes/session.ts';
 import { clientPresets, type ClientPreset } from '../../../../core/machines/session/behaviour.ts';
 import type { Cue, Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { sessionActor } from '../../../../core/simulator/cast/session.ts';

@@ -11,7 +11,7 @@ import {
 import { type Scenario, startCue } from '../../../../core/simulator/scenario/scenario.ts';
 import { fillPool, poolFiller, taskWorker } from '../../../../core/simulator/cast/task-pool.ts';
 import { networkKnobs, setOf, staged } from '../set.ts';
-import { activityLane } from '../../../../core/pictures/lanes/states.ts';
+import { activityLane } from '../../../../core/pictures/timeline/lanes/states.ts';
 import { taskClaims } from '../../../thundering-herd/checks.ts';
 
 const knobs = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { expiriesOf } from '../../../../core/analysis/facts/sessions.ts';
-import { boxesOfKind } from '../../../../core/pictures/frame/stage/scene.ts';
+import { boxesOfKind } from '../../../../core/pictures/stage/paint/scene.ts';
 import lesson from '../../../registration/lesson.ts';
 import { readRecording, simulatedEndings } from '../../fixtures/ending-recordings.ts';
 import { recordedTake } from './recorded-take.ts';

@@ -1,5 +1,5 @@
-import { pacingOf } from '../../../../core/pictures/frame/stage/pacing.ts';
-import type { StagePosition } from '../../../../core/pictures/frame/stage/playback.ts';
+import { pacingOf } from '../../../../core/pictures/stage/paint/pacing.ts';
+import type { StagePosition } from '../../../../core/pictures/stage/paint/playback.ts';
 import { currentCaptions } from './current-captions.ts';
 import type { RunMoment } from './picked-run.ts';
 import type { Take } from './take.ts';

@@ -1,7 +1,7 @@
 /** A take is a beat's script applied to the run that the reader has picked. */
-import type { Figure } from '../../../../core/pictures/frame/figure/figure.ts';
-import { withLanes } from '../../../../core/pictures/frame/figure/with-lanes.ts';
-import type { Stage } from '../../../../core/pictures/frame/stage/stage.ts';
+import type { Figure } from '../../../../core/pictures/timeline/figure.ts';
+import { withLanes } from '../../../../core/pictures/timeline/with-lanes.ts';
+import type { Stage } from '../../../../core/pictures/stage/stage.ts';
 import { capitalize } from '../../../../core/text/sentence.ts';
 import { type Lesson, textForKnobs } from '../../lesson.ts';
 import { whatHappened } from '../../outcome/outcome.ts';

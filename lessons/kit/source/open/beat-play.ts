@@ -1,12 +1,12 @@
-import { wordsOf } from '../../../../core/pictures/lanes/words-of.ts';
+import { wordsOf } from '../../../../core/pictures/timeline/lanes/words-of.ts';
 import type { Harm } from '../../../../core/analysis/check/harm.ts';
-import type { Stage } from '../../../../core/pictures/frame/stage/stage.ts';
-import { instantAt, valueAt } from '../../../../core/pictures/frame/stage/track.ts';
+import type { Stage } from '../../../../core/pictures/stage/stage.ts';
+import { instantAt, valueAt } from '../../../../core/pictures/stage/track.ts';
 import { longestPlayMs, Play, type PlayAction, rewindMs } from '../../../../core/simulator/play/play.ts';
 import { timeOf, type Decision, type TimedDecision } from '../../../../core/simulator/scenario/decision.ts';
 import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
-import { openStage } from '../../../../core/pictures/stage/open-stage.ts';
-import { openStrip } from '../../../../core/pictures/stage/open-strip.ts';
+import { openStage } from '../../../../core/pictures/stage/read/open-stage.ts';
+import { openStrip } from '../../../../core/pictures/strip/open-strip.ts';
 import { withUnbrokenTimes } from '../../../../core/text/count.ts';
 import { formatDuration } from '../../../../core/text/duration.ts';
 import { plainNaming } from '../../../../core/text/names.ts';

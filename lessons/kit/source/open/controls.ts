@@ -1,4 +1,4 @@
-import type { Tone } from '../../../../core/pictures/frame/figure/figure.ts';
+import type { Tone } from '../../../../core/pictures/timeline/figure.ts';
 import {
   isSameFault,
   matchHeals,

@@ -1,5 +1,5 @@
 import type { Harm } from '../../../../core/analysis/check/harm.ts';
-import type { LaneOf } from '../../../../core/pictures/frame/figure/run.ts';
+import type { LaneOf } from '../../../../core/pictures/timeline/run-view.ts';
 import { Feed } from '../../../../core/trace/feed.ts';
 import type { Model } from '../../model.ts';
 import { no, times, topic } from '../../outcome/note.ts';

@@ -1,4 +1,4 @@
-import type { ChartGraph } from '../../../../core/pictures/frame/chart/chart.ts';
+import type { ChartGraph } from '../../../../core/pictures/statechart/chart.ts';
 import type { BeatControl } from './controls.ts';
 import type { PlayStatus } from './status.ts';
 import type { LiveBeat } from '../../story/live-beats.ts';

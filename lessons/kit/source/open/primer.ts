@@ -1,6 +1,6 @@
 import type { Harm } from '../../../../core/analysis/check/harm.ts';
 import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
-import type { Cast } from '../../../../core/pictures/stage/cast.ts';
+import type { Cast } from '../../../../core/pictures/stage/read/cast.ts';
 import type { Feed } from '../../../../core/trace/feed.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import type { Model } from '../../model.ts';

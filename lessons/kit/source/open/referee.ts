@@ -1,4 +1,4 @@
-import { instantAt, setValue, valueAt, type Track } from '../../../../core/pictures/frame/stage/track.ts';
+import { instantAt, setValue, valueAt, type Track } from '../../../../core/pictures/stage/track.ts';
 import { tickMs } from '../../../../core/simulator/play/replay.ts';
 import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import type { Feed } from '../../../../core/trace/feed.ts';

@@ -1,10 +1,10 @@
-import type { PageDrawing } from '../../../../core/pictures/frame/figure/in-page.ts';
-import { styleRules } from '../../../../core/pictures/frame/figure/looks.ts';
-import { describeStage } from '../../../../core/pictures/frame/stage/describe.ts';
-import { stageRules } from '../../../../core/pictures/frame/stage/looks.ts';
-import { pictureOf } from '../../../../core/pictures/frame/stage/picture.ts';
-import { planStage, type StageSize } from '../../../../core/pictures/frame/stage/plan.ts';
-import { instantAt } from '../../../../core/pictures/frame/stage/track.ts';
+import type { PageDrawing } from '../../../../core/pictures/shapes/in-page.ts';
+import { styleRules } from '../../../../core/pictures/shapes/looks.ts';
+import { describeStage } from '../../../../core/pictures/stage/paint/describe.ts';
+import { stageRules } from '../../../../core/pictures/stage/paint/looks.ts';
+import { pictureOf } from '../../../../core/pictures/stage/paint/picture.ts';
+import { planStage, type StageSize } from '../../../../core/pictures/stage/paint/plan.ts';
+import { instantAt } from '../../../../core/pictures/stage/track.ts';
 import { BeatPlay } from './beat-play.ts';
 import type { Primer } from './primer.ts';
 import type { LiveBeat } from '../../story/live-beats.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { stripShapes } from '../../../../core/pictures/frame/strip/draw-strip.ts';
-import { liveStrip } from '../../../../core/pictures/frame/strip/live-strip.ts';
-import { planStrip } from '../../../../core/pictures/frame/strip/plan-strip.ts';
+import { stripShapes } from '../../../../core/pictures/strip/draw-strip.ts';
+import { liveStrip } from '../../../../core/pictures/strip/live-strip.ts';
+import { planStrip } from '../../../../core/pictures/strip/plan-strip.ts';
 import breakers from '../../../how-breakers-work/primer.ts';
 import locks from '../../../how-locks-work/primer.ts';
 import retries from '../../../how-retries-work/primer.ts';

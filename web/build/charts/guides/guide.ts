@@ -3,9 +3,9 @@
  * events. It invents nothing: `guides.test.ts` checks that it draws only the machine's transitions, and names all that it leaves out.
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { apiName } from '../../../../core/pictures/frame/chart/chart.ts';
-import { type Diagram, flatDiagram } from '../../../../core/pictures/frame/chart/diagram.ts';
-import { meansSuccess } from '../../../../core/pictures/frame/chart/words.ts';
+import { apiName } from '../../../../core/pictures/statechart/chart.ts';
+import { type Diagram, flatDiagram } from '../../../../core/pictures/statechart/diagram.ts';
+import { meansSuccess } from '../../../../core/pictures/statechart/words.ts';
 import { childrenOf, descendantsOf, pathOf, toneOf, transitionsOf, triggerOf, withAncestors } from '../graph.ts';
 
 export interface Guide {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { statesIn } from '../../../../core/pictures/frame/chart/diagram.ts';
+import { statesIn } from '../../../../core/pictures/statechart/diagram.ts';
 import { allMachines } from '../charts.ts';
 import { descendantsOf, pathOf } from '../graph.ts';
 import { guidedDiagram, type GuideMove, movesOf } from './guide.ts';

@@ -1,15 +1,15 @@
 /** Lays out a diagram in the rows that its guide gives. Rows and the gaps between them are as tall as their text needs. */
-import { arrowKey } from '../../../../core/pictures/frame/chart/chart.ts';
-import type { ArrowRoute, Diagram, PlacedDiagram } from '../../../../core/pictures/frame/chart/diagram.ts';
+import { arrowKey } from '../../../../core/pictures/statechart/chart.ts';
+import type { ArrowRoute, Diagram, PlacedDiagram } from '../../../../core/pictures/statechart/diagram.ts';
 import {
   padding,
   sizeOfState,
   sizeOfText,
   startDot,
   wrapTexts,
-} from '../../../../core/pictures/frame/chart/diagram-text.ts';
-import type { Box } from '../../../../core/pictures/frame/figure/shape.ts';
-import type { Point } from '../../../../core/pictures/frame/figure/canvas.ts';
+} from '../../../../core/pictures/statechart/diagram-text.ts';
+import type { Box } from '../../../../core/pictures/shapes/shape.ts';
+import type { Point } from '../../../../core/pictures/shapes/canvas.ts';
 import type { Guide, GuideArrow } from './guide.ts';
 
 const fullWidth = 676;

@@ -1,6 +1,6 @@
 /** A single call that is retried: how long each wait is, and how much of it comes after the service is back. */
-import type { Band, Figure, Lane, Span } from '../../../../pictures/frame/figure/figure.ts';
-import { cutAt } from '../../../../pictures/frame/figure/spans.ts';
+import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/figure.ts';
+import { cutAt } from '../../../../pictures/timeline/spans.ts';
 import { formatRoughDuration } from '../../../../text/duration.ts';
 
 export function withBackoffs(figure: Figure, callers: readonly string[]): Figure {

@@ -1,6 +1,6 @@
 /** In a chain of callers, a layer that handles a few calls at once gets a lane for each, in place of a stack of unlabelled rows. */
-import type { Lane, Span } from '../../../../pictures/frame/figure/figure.ts';
-import { during } from '../../../../pictures/frame/figure/spans.ts';
+import type { Lane, Span } from '../../../../pictures/timeline/figure.ts';
+import { during } from '../../../../pictures/timeline/spans.ts';
 
 const mostLanes = 4;
 

@@ -1,7 +1,7 @@
 /** The bars of those who compete for a lock, for the lead or for an entry. */
-import type { Band, Figure, Lane, Span } from '../../../../pictures/frame/figure/figure.ts';
-import type { RunView } from '../../../../pictures/frame/figure/run.ts';
-import { ground } from '../../../../pictures/frame/figure/spans.ts';
+import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/figure.ts';
+import type { RunView } from '../../../../pictures/timeline/run-view.ts';
+import { ground } from '../../../../pictures/timeline/spans.ts';
 import type { Setup } from '../setup.ts';
 
 export function withContenders(figure: Figure, { holds, names, paths = [], permits }: Setup, run: RunView): Figure {

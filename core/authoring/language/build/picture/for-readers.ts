@@ -1,6 +1,6 @@
 /** Changes to a text's figure that only the picture needs. The stage is built from the lanes as they were. */
-import type { Band, Figure, Lane } from '../../../../pictures/frame/figure/figure.ts';
-import type { RunView } from '../../../../pictures/frame/figure/run.ts';
+import type { Band, Figure, Lane } from '../../../../pictures/timeline/figure.ts';
+import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import type { Script } from '../../parse/script.ts';
 import { participantsOf } from '../participants.ts';
 import type { Setup } from '../setup.ts';

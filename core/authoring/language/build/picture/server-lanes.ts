@@ -1,11 +1,11 @@
 /** A server that is cut off from its ensemble gets a lane, because its clients' lanes show no fault. */
 import { type CutOffServer, cutOffServersOf } from '../../../../analysis/facts/cut-off-servers.ts';
-import { strandedClients } from '../../../../pictures/frame/narration/stranded-clients.ts';
+import { strandedClients } from '../../../../pictures/words/stranded-clients.ts';
 import { faultIntervals } from '../../../../analysis/facts/faults.ts';
 import { recordsOfKind } from '../../../../analysis/facts/steps.ts';
-import { emptyLane, type Lane, type LaneFault, type Span } from '../../../../pictures/frame/figure/figure.ts';
-import type { RunView } from '../../../../pictures/frame/figure/run.ts';
-import { during, ground, inTurn, laneUntil } from '../../../../pictures/frame/figure/spans.ts';
+import { emptyLane, type Lane, type LaneFault, type Span } from '../../../../pictures/timeline/figure.ts';
+import type { RunView } from '../../../../pictures/timeline/run-view.ts';
+import { during, ground, inTurn, laneUntil } from '../../../../pictures/timeline/spans.ts';
 
 export function serverLanes(run: RunView): Lane[] {
   const shown = cutOffServersOf(run.trace).filter(({ begins }) => begins.atMs < run.endMs);

@@ -2,10 +2,10 @@
 import { strandedOn } from '../../../../analysis/facts/cut-off-servers.ts';
 import { sessionHistoryOf } from '../../../../analysis/facts/session-history.ts';
 import { sessionsOf } from '../../../../analysis/facts/sessions.ts';
-import { emptyLane, type Lane } from '../../../../pictures/frame/figure/figure.ts';
-import type { RunView } from '../../../../pictures/frame/figure/run.ts';
-import { blank, ground, inTurn, laneUntil, type LookChange } from '../../../../pictures/frame/figure/spans.ts';
-import { seenByServer, worthShowing } from '../../../../pictures/lanes/lock.ts';
+import { emptyLane, type Lane } from '../../../../pictures/timeline/figure.ts';
+import type { RunView } from '../../../../pictures/timeline/run-view.ts';
+import { blank, ground, inTurn, laneUntil, type LookChange } from '../../../../pictures/timeline/spans.ts';
+import { seenByServer, worthShowing } from '../../../../pictures/timeline/lanes/lock.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 
 /** @param lanes their countdowns are all of sessions. */

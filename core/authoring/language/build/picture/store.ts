@@ -1,8 +1,8 @@
 /** The lane of the store that a text's clients write, and the arrows of their writes. */
 import { writesOf } from '../../../../analysis/facts/writes.ts';
-import type { Arrow, Figure, Lane } from '../../../../pictures/frame/figure/figure.ts';
-import type { RunView } from '../../../../pictures/frame/figure/run.ts';
-import { during, ground, inTurn, isIn, laneUntil } from '../../../../pictures/frame/figure/spans.ts';
+import type { Arrow, Figure, Lane } from '../../../../pictures/timeline/figure.ts';
+import type { RunView } from '../../../../pictures/timeline/run-view.ts';
+import { during, ground, inTurn, isIn, laneUntil } from '../../../../pictures/timeline/spans.ts';
 import { findInAny, type Participants } from '../participants.ts';
 
 export function withStore(figure: Figure, { clients }: Participants, run: RunView): Figure {

@@ -1,0 +1,175 @@
+/** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
+import { sum } from '../../../collections/sum.ts';
+import type { Box } from '../../shapes/shape.ts';
+import { stack } from './divide.ts';
+import { phoneWidth } from './phone.ts';
+import type { Stage, StageBox, StagePart } from '../stage.ts';
+
+/** Cards that each call the next get a column each. A panel that calls ZooKeeper stands under its other clients. */
+export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
+  const isClient = ({ id, kind }: StageBox) =>
+    kind === 'panel' && wires.some(({ between }) => between[0] === id && between[1] === 'zookeeper');
+  const [below = [], code = [], above = []] = ['below', 'code', 'above'].map((tier) =>
+    boxes
+      .filter((box) => (isClient(box) ? 'code' : box.tier) === tier)
+      .sort((a, b) => Number(isClient(a)) - Number(isClient(b))),
+  );
+  const isChain = code
+    .slice(1)
+    .every(({ id }, i) => wires.some(({ between }) => between[0] === code[i]!.id && between[1] === id));
+  return [below, ...(isChain ? code.map((box) => [box]) : [code]), above].filter((column) => column.length > 0);
+}
+
+/** Whether every wire would join neighbouring columns, and no column would be overfull. */
+export function suitsAcross(stage: Stage): boolean {
+  const columns = columnsOf(stage);
+  const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
+  const mostBeside = (box: StageBox) => {
+    if (box.kind === 'panel' && box.parts[0]?.is === 'countdown') return 4;
+    if (box.kind === 'zookeeper')
+      return box.servers.length > 0 ? 0 : stage.boxes.some(({ kind }) => kind === 'crowd') ? 2 : 1;
+    return box.kind === 'card' && partsInBox(stage, box).length === 0 ? 4 : 2;
+  };
+  return (
+    stage.wires.length > 0 &&
+    stage.wires.every(({ between }) => Math.abs(placeOf(between[0]) - placeOf(between[1])) === 1) &&
+    columns.every((column) => column.every((box) => column.length <= mostBeside(box)))
+  );
+}
+
+/** A breaker is a switch in its card's wire, unless the card itself stands between a caller and the service. */
+export function partInWire({ boxes }: Stage, box: StageBox): StagePart | undefined {
+  const isAlone = boxes.length === 2 && boxes.some(({ tier }) => tier === 'above');
+  return isAlone && box.kind === 'card' ? box.parts.find(({ is }) => is === 'breaker') : undefined;
+}
+
+/** In rows, a card's heartbeats take no room of their own. */
+export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StagePart[] {
+  const inWire = isAcross ? partInWire(stage, box) : undefined;
+  return box.kind === 'card'
+    ? box.parts.filter((part) => (isAcross || part.is !== 'heartbeats') && part !== inWire)
+    : [];
+}
+
+/** Whether a story draws the timers of a call. Beside a crowd there is room only for its stopwatch. */
+export function hasTimers({ boxes, isStory }: Pick<Stage, 'boxes' | 'isStory'>): boolean {
+  const isTimed = boxes.some((box) => box.kind === 'card' && box.parts[0]?.is === 'stopwatch');
+  return isStory === true && isTimed && boxes.every(({ kind }) => kind !== 'crowd');
+}
+
+/** A breaker's window runs under all the columns, and so do the timers of a call. */
+export function windowHeight({ boxes, isStory }: Stage, width: number): number {
+  if (hasTimers({ boxes, isStory })) return width < phoneWidth ? 112 : 152;
+  const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
+  return hasWindow ? (width < phoneWidth ? 66 : 80) : 0;
+}
+
+/** In a chain the wires are too short for long labels of messages, which go above and under the boxes. */
+const labelBand = 30;
+const tallestBareCard = 92;
+
+/** @param head the height of ZooKeeper's heading, which has to stay clear of the rows of its clients. */
+export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
+  const columns = columnsOf(stage);
+  const isNarrow = room.width < phoneWidth;
+  const widths = columns.map(([first]) => room.width * shareOf(stage, first!, columns.length, isNarrow));
+  const wire = (room.width - sum(widths)) / Math.max(1, columns.length - 1);
+  const band = columns.length > 3 && !stage.clock ? labelBand : 0;
+  const hasZooKeeper = stage.boxes.some(({ kind }) => kind === 'zookeeper');
+  const frames = new Map<string, Box>();
+  // The longer wire is ZooKeeper's, for its labels, or else the one that writes take.
+  const wireWeights = isAboutWrites(stage) ? [1.18, 0.82, 0] : [0.82, 1.18, 0];
+  let x = 0;
+  for (const [index, boxes] of columns.entries()) {
+    const areCards = boxes.length > 1 && boxes[0]!.kind === 'card';
+    const top = areCards && hasZooKeeper ? head - 4 : band;
+    const column = {
+      x: stage.isMirrored ? room.width - x - widths[index]! : x,
+      y: room.y + top,
+      width: widths[index]!,
+      height: room.height - top - band - windowHeight(stage, room.width),
+    };
+    const areBare = areCards && boxes.every((box) => box.kind === 'card' && partsInBox(stage, box).length === 0);
+    for (const [place, row] of stack(column, boxes.map(heightWeight), isNarrow ? 4 : 8).entries()) {
+      const height = areBare ? Math.min(tallestBareCard, row.height) : row.height;
+      frames.set(boxes[place]!.id, { ...row, y: row.y + (row.height - height) / 2, height });
+    }
+    x += column.width + wire * (columns.length === 3 ? wireWeights[index]! : 1);
+  }
+  return frames;
+}
+
+function heightWeight(box: StageBox): number {
+  if (box.kind === 'card' && box.parts[0]?.is === 'countdown' && box.listing.lines.length > 0) return 1.7;
+  if (box.kind === 'card' && box.parts[0]?.is === 'stopwatch') return 2;
+  if (box.kind === 'crowd') return 2.8;
+  return box.kind === 'panel' && box.parts.some(({ is }) => is === 'slots') ? 1.9 : 1;
+}
+
+/** A column's share of the width, by its tier. The wires get the rest. */
+type TierShares = Record<StageBox['tier'], number>;
+
+interface ColumnShares {
+  wide: TierShares;
+  /** On a phone, if they differ. */
+  narrow?: TierShares;
+}
+
+const hasRounds = (box: StageBox): boolean => box.kind === 'panel' && box.parts[0]?.is === 'rounds';
+const hasCache = (box: StageBox): boolean => box.kind === 'card' && box.parts[0]?.is === 'cache';
+const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
+const hasHerd = (box: StageBox): boolean => box.kind === 'zookeeper' && box.pool?.herd !== undefined;
+const hasPage = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some(({ is }) => is === 'page');
+const isAboutWrites = ({ isMirrored, boxes }: Stage): boolean => isMirrored === true && boxes.some(hasPage);
+const hasNamedPages = (box: StageBox): boolean =>
+  box.kind === 'panel' && box.parts.some((part) => part.is === 'page' && part.name !== undefined);
+
+const timerShares: ColumnShares = {
+  wide: { below: 0.2, code: 0.3, above: 0.16 },
+  narrow: { below: 0.24, code: 0.34, above: 0.24 },
+};
+
+const plainShares: ColumnShares = {
+  wide: { below: 0.19, code: 0.22, above: 0.26 },
+  narrow: { below: 0.21, code: 0.3, above: 0.26 },
+};
+
+/** Stages of three columns in which something needs more room than `plainShares` gives it. The first that suits counts. */
+const specialShares: (ColumnShares & { suits: (stage: Stage) => boolean })[] = [
+  { suits: ({ boxes }) => boxes.some(hasRounds), wide: { below: 0.21, code: 0.23, above: 0.42 } },
+  { suits: hasTimers, ...timerShares },
+  {
+    suits: isAboutWrites,
+    wide: { below: 0.25, code: 0.26, above: 0.28 },
+    narrow: { below: 0.31, code: 0.3, above: 0.27 },
+  },
+  {
+    suits: ({ boxes }) => boxes.some(hasCache),
+    wide: { below: 0.17, code: 0.27, above: 0.28 },
+    narrow: { below: 0.22, code: 0.3, above: 0.28 },
+  },
+  {
+    suits: ({ boxes, clock }) => clock !== undefined && boxes.some(hasQueue),
+    wide: { below: 0.17, code: 0.21, above: 0.36 },
+    narrow: { below: 0.24, code: 0.22, above: 0.38 },
+  },
+  {
+    suits: ({ boxes }) => boxes.some(hasNamedPages),
+    wide: plainShares.wide,
+    narrow: { below: 0.27, code: 0.3, above: 0.27 },
+  },
+];
+
+/** With more than three columns, each gets an equal part of the width, and fills this much of it. */
+const chainFill: TierShares = { below: 0.55, code: 0.88, above: 0.75 };
+
+/** @returns a column's share of the width. */
+function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
+  const shareIn = ({ wide, narrow = wide }: ColumnShares) => (isNarrow ? narrow : wide)[box.tier];
+  if (columns > 3) return chainFill[box.tier] / columns;
+  if (columns === 3) return shareIn(specialShares.find(({ suits }) => suits(stage)) ?? plainShares);
+  if (hasTimers(stage)) return shareIn(timerShares);
+  if (stage.boxes.some(hasHerd)) return box.tier === 'above' ? 0.4 : 0.48;
+  const isWide = box.kind === 'crowd' || stage.steps.length > 0;
+  return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
+}

@@ -1,0 +1,253 @@
+/** The code on cards, crowds and panels. `code/` has the listings, which depend only on machines and their inputs. */
+
+import type { Interval, Step } from '../../../analysis/facts/steps.ts';
+import { wordsFor } from '../../words/state-words.ts';
+import type { CrowdBox, StageListing, Status } from '../stage.ts';
+import { instantOf, type Track } from '../track.ts';
+import type { Actors } from '../../../kernel/actor.ts';
+import type { Feed, Stream } from '../../../trace/feed.ts';
+import { textOf } from '../../../trace/fields.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
+import { killsOf } from './boxes/condition.ts';
+import { withHarms } from './boxes/harmed.ts';
+import { toneByMark } from './boxes/states.ts';
+import type { Cast } from './cast.ts';
+import { markChanges } from './code/changes.ts';
+import { blameOf, checksOf } from './code/checks.ts';
+import { positionsOf, type ProgramCode } from './code/follow.ts';
+import { type CodeCast, emits, type Line, type Program, type ValueChange } from './code/listing.ts';
+import { describe, programCode } from './code/listings.ts';
+import { hasSeveralServices } from './code/locks.ts';
+import { requestsCard } from './code/own-code.ts';
+import { ownedBy, programOf } from './code/program.ts';
+import { runsSource, sourceCard, sourceCrowd, sourceListing } from './code/source.ts';
+import { Channel, latest, merged, openTrack, picked, put } from './open-tracks.ts';
+import { boxCastOf } from './hindsight/finished-cast.ts';
+import type { StageCode } from './open-stage.ts';
+import { type BoxRole, rolesOf } from './roles.ts';
+import type { Run } from './run.ts';
+
+export interface NamedListing extends StageListing, Pick<BoxRole, 'id' | 'name'> {}
+
+/** @returns the code of every box that has some, worded for a wide card. Much cheaper than the whole stage. */
+export function listingsOf(run: Run): NamedListing[] {
+  const roles = rolesOf(boxCastOf(run));
+  return roles.flatMap((role) => {
+    const { id, name, kind, tier } = role;
+    const members = kind === 'crowd' ? role.members.slice(0, 1) : role.members;
+    const own = () => listingOf(programOf(members, run, roles, run.whoIs), run, roles);
+    const listing = tier === 'code' ? shown([own()], members, run, roles, false) : panelCode(role, run);
+    return listing ? [{ id, name, ...listing }] : [];
+  });
+}
+
+/**
+ * Limitation: a few lines are listed only in runs that reach them, so an open run lacks them.
+ * @returns the code for `openStage`. The trace of an open run has only its header.
+ */
+export function stageCode({ trace, baseline, settings, language }: Omit<CodeCast, keyof Cast>): StageCode {
+  const coded = (cast: Cast): CodeCast => ({ ...cast, trace, baseline, settings, language });
+  return {
+    card: (feed, cast, role, roles) =>
+      runsSource(cast, role) ? sourceCard(feed, coded(cast), role) : cardCode(feed, role, coded(cast), roles),
+    crowd: (feed, cast, role, roles) =>
+      runsSource(cast, role) ? sourceCrowd(feed, coded(cast), role) : crowdCode(feed, role, coded(cast), roles),
+    panel: (_feed, cast, role) =>
+      runsSource(cast, role) ? sourceListing(coded(cast), role) : panelCode(role, coded(cast)),
+  };
+}
+
+function cardCode(feed: Feed, role: BoxRole, run: CodeCast, roles: readonly BoxRole[]): ReturnType<StageCode['card']> {
+  if (run.trace.header.ownCode) return requestsCard(run.trace, role.id);
+  const program = programOf(role.members, run, roles, run.whoIs);
+  const listing = listingOf(program, run, roles);
+  const [line, timer] = [openTrack(feed, -1), openTrack<Interval | null>(feed, null)];
+  positionsOf(feed, program, listing).forEach((position) => {
+    put(line, position.from, position.line);
+    put(timer, position.from, position.timer);
+  });
+  const values = listing.lines.map((own) =>
+    own.values ? withHarms(feed, run, role.id, valuesOf(feed, own.values(feed, run), role)) : [],
+  );
+  return { listing: shown([listing], role.members, run, roles), line, values, timer };
+}
+
+/** Limitation: the listing is the first member's, also for a member whose inputs give it other code. */
+function crowdCode(
+  feed: Feed,
+  { members }: BoxRole,
+  run: CodeCast,
+  roles: readonly BoxRole[],
+): Pick<CrowdBox, 'listing' | 'places'> {
+  const programs = members.map((member) => programOf([member], run, roles));
+  const listings = programs.map((program) => listingOf(program, run, roles));
+  const first = listings[0]!;
+  const served = servedSteps(feed, members);
+  const places = programs.map((program, at) => {
+    // The same lines must mean the same states for every dot.
+    const listing = isSameCode(listings[at]!, first) ? listings[at]! : first;
+    return placesOf(feed, program, listing, run, served.get(members[at]!)!);
+  });
+  const alike = listings.filter((listing) => isSameCode(listing, first));
+  return { listing: shown(alike, members.slice(0, 1), run, roles), places };
+}
+
+function panelCode(
+  { members }: BoxRole,
+  { actors, baseline, trace, harms, language }: CodeCast,
+): StageListing | undefined {
+  const checksIn = (all: Actors) =>
+    Object.values(ownedBy(members, all))
+      .map((actor) => checksOf(actor, language))
+      .find((own) => own.length > 0) ?? [];
+  const lines = checksIn(actors);
+  // Several lock services check a write each in its own way, and only the caller's code is common to them.
+  if (lines.length === 0 || trace.header.ownCode || hasSeveralServices(actors)) return undefined;
+  const [blame] = Object.entries(ownedBy(members, actors)).flatMap(
+    ([address, actor]) => blameOf(address, actor, trace) ?? [],
+  );
+  return {
+    lines: markChanges(lines, baseline ? checksIn(baseline) : lines),
+    ...(baseline && String(checksIn(baseline)) !== String(lines) && { before: [...checksIn(baseline)] }),
+    ...(blame && harms.length > 0 && { blame }),
+  };
+}
+
+function listingOf(program: Program, run: CodeCast, roles: readonly BoxRole[]): ProgramCode {
+  return withSettings(programCode(program) ?? describe(program, run.words), 'after', run, roles);
+}
+
+function baselineCode(members: readonly string[], run: CodeCast, roles: readonly BoxRole[]): ProgramCode | undefined {
+  return run.baseline && programCode(programOf(members, { ...run, actors: run.baseline }, roles, run.whoIs));
+}
+
+/** A fix that changes no line of the first box's code shows its settings above that code, so that it has a diff. */
+function withSettings(
+  code: ProgramCode,
+  side: 'before' | 'after',
+  run: CodeCast,
+  roles: readonly BoxRole[],
+): ProgramCode {
+  const members = roles.find(({ tier }) => tier === 'code')?.members.slice(0, 1);
+  if (!run.settings?.length || !members) return code;
+  const first = programCode(programOf(members, run, roles, run.whoIs));
+  const textOf = (own?: ProgramCode) => String(own?.lines.map(({ text }) => text));
+  if (first?.main !== code.main || textOf(first) !== textOf(baselineCode(members, run, roles))) return code;
+  const comments = run.settings.map((setting) => ({
+    text: `${run.language === 'javascript' ? '//' : '#'} ${setting[side]}`,
+  }));
+  return { ...code, lines: [...comments, ...code.lines] };
+}
+
+const replaced: Readonly<Record<string, string>> = {
+  saga: 'quorumAsWritten',
+  register: 'quorumAsWritten',
+  editor: 'clock',
+  checkingHolder: 'lockHolder',
+  'versioned-replica': 'stamped-replica',
+  callTimeout: 'idempotencyAsWritten',
+};
+
+/** Most corrected machines have the id of the faulty one, without its suffix. */
+function isVersionOf(original: ProgramCode, { main }: ProgramCode): boolean {
+  return [main, `${main}AsWritten`, replaced[main]].includes(original.main);
+}
+
+function isSameCode(a: ProgramCode, b: ProgramCode): boolean {
+  return (
+    a.main === b.main &&
+    a.lines.length === b.lines.length &&
+    a.lines.every(({ at }, line) => String(at) === String(b.lines[line]!.at))
+  );
+}
+
+/** @param listings the same code, for each process that runs it. In a run with harm, the first flaw to show is blamed. */
+function shown(
+  listings: readonly ProgramCode[],
+  members: readonly string[],
+  run: CodeCast,
+  roles: readonly BoxRole[],
+  isNarrow = run.language !== 'javascript' && roles.filter(({ tier }) => tier === 'code').length >= 3,
+): StageListing {
+  const textsOf = ({ lines }: ProgramCode) => lines.map((line) => wordingOf(line, isNarrow));
+  const listing = listings[0]!;
+  const unfixed = baselineCode(members, run, roles);
+  const original = unfixed && withSettings(unfixed, 'before', run, roles);
+  const lines = markChanges(textsOf(listing), textsOf(original && isVersionOf(original, listing) ? original : listing));
+  const [blame] = listings
+    .flatMap((own) => own.lines.map(({ flaw }, line) => ({ line, found: flaw?.() })))
+    .flatMap(({ line, found }) => (found ? [{ line, from: instantOf(found.from), note: found.note }] : []))
+    .sort((a, b) => a.from.seq - b.from.seq);
+  const uncut = listing.lines.map((line) => wordingOf(line, false));
+  const before =
+    original && isVersionOf(original, listing) ? original.lines.map((line) => wordingOf(line, false)) : uncut;
+  return {
+    lines: listing.lines.map(({ topic }, at) => ({ ...lines[at]!, ...(topic && { topic }) })),
+    ...(String(uncut) !== String(textsOf(listing)) && { uncut }),
+    ...(String(before) !== String(uncut) && { before }),
+    ...(blame && run.harms.length > 0 && { blame }),
+  };
+}
+
+/** @returns how many characters fit on a line. */
+function widthOf(isNarrow: boolean, hasValue: boolean): number {
+  if (isNarrow) return hasValue ? 26 : 30;
+  return hasValue ? 34 : 40;
+}
+
+/** @returns the first wording that fits, without its comment if need be, or else the last. No line is ever cut. */
+function wordingOf({ text, values }: Line, isNarrow: boolean): string {
+  const width = widthOf(isNarrow, values !== undefined);
+  const wordings = [text].flat();
+  const bare = wordings.map((wording) => wording.replace(/( {2}#| +\/\/) .*/, ''));
+  return [...wordings, ...bare].find(({ length }) => length <= width) ?? bare.at(-1)!;
+}
+
+function valuesOf(feed: Feed, changes: Stream<ValueChange>, { members }: BoxRole): Track<Status | null> {
+  const track = openTrack<Status | null>(feed);
+  const deaths = picked(killsOf(feed, members), (from): ValueChange => ({ from, value: null }));
+  merged(changes, deaths).forEach(({ from, value }) => {
+    // A value that a dead process had can't go stale.
+    const text = value?.text ?? latest(track)?.text;
+    if (text !== undefined) put(track, from, value && { text, ...value });
+  });
+  return track;
+}
+
+/** @returns by caller, the steps at which a service starts to work on its call. */
+function servedSteps(feed: Feed, callers: readonly string[]): ReadonlyMap<string, Stream<Step>> {
+  const served = new Map(callers.map((caller) => [caller, new Channel<Step>()]));
+  feed.records('step').forEach((step) => {
+    if (step.event.type === 'call' && (emits(step, 'work') || emits(step, 'draw')))
+      served.get(participantOf(textOf(step.event, 'from') ?? ''))?.send(step);
+  });
+  return served;
+}
+
+function placesOf(
+  feed: Feed,
+  program: Program,
+  listing: ProgramCode,
+  { words }: Cast,
+  served: Stream<Step>,
+): CrowdBox['places'][number] {
+  const track: CrowdBox['places'][number] = openTrack(feed, { line: -1, tone: 'done' });
+  const lock = Object.keys(program.own).find((address) => address.endsWith('/lock'));
+  const markOf = ({ actor, to }: Step) => wordsFor(words, actor, to).mark;
+  let [hasStarted, hasLock, isCalling] = [false, false, false];
+  if (lock !== undefined) feed.steps(lock).forEach((step) => (hasLock = markOf(step) === 'holds'));
+  positionsOf(feed, program, listing).forEach(({ from, line, step }) => {
+    hasStarted ||= line >= 0;
+    isCalling = step !== undefined && markOf(step) === 'calls';
+    // A move replaces what was shown since it began.
+    while (track.at(-1)![1] >= from.seq) track.pop();
+    if (!step) return put(track, from, { line: hasStarted ? listing.lines.length : -1, tone: 'done' });
+    const isServed = step.from === step.to && latest(track)!.tone === 'holds';
+    put(track, from, {
+      line,
+      tone: (isCalling && hasLock) || isServed ? 'holds' : (toneByMark[markOf(step)] ?? 'done'),
+    });
+  });
+  served.forEach((step) => isCalling && put(track, step, { ...latest(track)!, tone: 'holds' }));
+  return track;
+}

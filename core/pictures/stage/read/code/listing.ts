@@ -1,0 +1,146 @@
+/** What a listing is made from and made of. The other files of this folder have the listings, by capability. */
+
+import { groupBy } from '../../../../collections/group-by.ts';
+import { memoizeByKey } from '../../../../collections/memoize-by-key.ts';
+import { type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
+import type { Status } from '../../stage.ts';
+import type { Instant } from '../../track.ts';
+import type { Actors } from '../../../../kernel/actor.ts';
+import type { Feed, Stream } from '../../../../trace/feed.ts';
+import type { Trace } from '../../../../trace/record.ts';
+import type { Cast } from '../cast.ts';
+import { picked } from '../open-tracks.ts';
+import type { Run } from '../run.ts';
+
+/** A cast, with what its code is worded from. */
+export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'settings' | 'language'>;
+
+/** The machines behind one box. */
+export interface Program extends Pick<Run, 'language'> {
+  /** Its own actors. */
+  own: Actors;
+  /** All actors of the run. */
+  actors: Actors;
+  /** For blame, and for wordings that depend on what happens. That of an open run has no records. */
+  trace: Trace;
+  /** What its code calls the actor at an address: `stock`, `model`. */
+  nounOf: (address: string) => string;
+}
+
+export interface Line {
+  /** With several wordings, the first that fits the card is used. */
+  text: string | readonly string[];
+  /** Replaces `text` in a JavaScript program, where `false` leaves the line out. */
+  js?: Line['text'] | false;
+  /** What a story's `fold` setting calls it. Readers see this name on the fold. */
+  topic?: string;
+  /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
+  at?: readonly string[];
+  /**
+   * Narrows `at` to some steps. The line then stays current until the state changes or another line is chosen.
+   * @param moves how many earlier steps of the machine had an effect or set a timer.
+   * @param recorded the latest of each value that the machine records.
+   */
+  when?: (step: Step, moves: number, recorded: Step['values']) => boolean;
+  /** The value beside it, at each record that changes it. */
+  values?: LineValues;
+  /** Looks for the harm that a known flaw of this line does. */
+  flaw?: () => Blame | undefined;
+}
+
+export type LineValues = (feed: Feed, cast: Cast) => Stream<ValueChange>;
+
+export interface ValueChange {
+  from: Instant;
+  /** Null clears the value. Without a text, it changes only the look of the value that is there. */
+  value: (Partial<Status> & Pick<Status, 'tone'>) | null;
+}
+
+export const stale = { tone: 'waits', isFalse: true } as const;
+
+export interface Blame {
+  from: Instant;
+  /** At most 22 characters. */
+  note: string;
+}
+
+/** A line that only some inputs have is `false` for the others. */
+export type Lines = readonly (Line | false)[];
+
+/** A box may have hundreds of actors, and every kind of listing looks for its own machine among them. */
+const addressesByMachine = memoizeByKey(
+  (actors: Actors) => groupBy(Object.keys(actors), (address) => actors[address]!.machine.id),
+  new WeakMap(),
+);
+
+export function addressesOf(actors: Actors, machine: string): string[] {
+  return [...(addressesByMachine(actors).get(machine) ?? [])];
+}
+
+/** @returns the address of the first actor that runs this machine. */
+export function addressOf(actors: Actors, machine: string): string | undefined {
+  return addressesByMachine(actors).get(machine)?.[0];
+}
+
+/** @returns the input of the first actor that runs this machine. */
+export function inputOf(actors: Actors, machine: string): object | undefined {
+  return actors[addressOf(actors, machine) ?? '']?.input;
+}
+
+/** @returns the steps of the program's first actor that runs this machine. */
+export function ownSteps({ own, trace }: Program, machine: string): readonly Step[] {
+  const address = addressOf(own, machine);
+  // A bare address, such as `store`, also names the machines of other participants.
+  return address === undefined ? [] : stepsOf(trace, address).filter(({ actor }) => actor === address);
+}
+
+/** @param names separated by spaces. @returns them for `Line.at`. */
+export function states(machine: string, names: string): string[] {
+  return names.split(' ').map((name) => `${machine}:${name}`);
+}
+
+/** @returns the lines as the body of a block. */
+export function indented(lines: Lines): Lines {
+  const indent = (text: Line['text']) => [text].flat().map((wording) => `  ${wording}`);
+  return lines.map((line) => line && { ...line, text: indent(line.text), ...(line.js && { js: indent(line.js) }) });
+}
+
+export function emits({ effects }: Step, type: string): boolean {
+  return effects.some((effect) => effect.type === type);
+}
+
+/** @param read returns the text that a step sets, null if it clears the value, and undefined if it leaves it alone. */
+export function valuesIn(
+  { own }: Program,
+  machine: string,
+  read: (step: Step) => string | null | undefined,
+): LineValues {
+  return (feed) =>
+    picked(feed.steps(addressOf(own, machine) ?? ''), (step) => {
+      const text = read(step);
+      return text === undefined ? undefined : { from: step, value: text === null ? null : { text, tone: 'calls' } };
+    });
+}
+
+export function blameAt(from: Instant | undefined, note: string): Blame | undefined {
+  return from && { from, note };
+}
+
+/** @returns a duration as Python's libraries take it: `0.5`. */
+export function seconds(ms: number): string {
+  return String(Number((ms / 1000).toFixed(3)));
+}
+
+/** @returns `The stock` → `stock`, `/shop/base-price` → `base_price`. */
+export function identifier(name: string): string {
+  const [last = ''] = name
+    .slice(name.lastIndexOf('/') + 1)
+    .toLowerCase()
+    .split(/[,:]/);
+  const word = last.replace(/^(the|an?)[ -]/, '').replace(/[^\p{L}\d]+/gu, '_');
+  return /^\p{L}/u.test(word) ? word : `_${word}`;
+}
+
+export function isLimit(value: number | undefined): value is number {
+  return value !== undefined && Number.isFinite(value);
+}

@@ -1,0 +1,23 @@
+import type { Harm } from '../../../analysis/check/harm.ts';
+import type { Figure } from '../../timeline/figure.ts';
+import type { RunView } from '../../timeline/run-view.ts';
+import type { Actors } from '../../../kernel/actor.ts';
+import type { StoryScene } from './cast.ts';
+
+/** A judged run of a lesson, a text or an exercise. Its trace may still be growing. */
+export interface Run extends RunView {
+  actors: Actors;
+  /** The run's timeline, whose names, order and words the stage shares. */
+  figure: Figure;
+  /** The actors of the variant that this one is a remedy for. Lines of code that differ from theirs are marked. */
+  baseline?: Actors;
+  /** The settings that it changes from that variant, such as `Session timeout: 40 s`. */
+  settings?: readonly { before: string; after: string }[];
+  /** Of its listings; Python by default. */
+  language?: 'javascript' | undefined;
+  scene?: StoryScene | undefined;
+  /** What its judge has found, in the order of their records. */
+  harms: readonly Harm[];
+  /** The judge's sentence on all of them. By default, they are listed. */
+  verdict?: string;
+}

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { run } from '../../authoring/language/index.ts';
+import { shapesOf } from './layout.ts';
+import { textWidth } from '../shapes/shape.ts';
+
+const { figure } = run('ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s');
+const textsAt = (width: number, height: number) =>
+  shapesOf(figure!, { width, height }).filter((shape) => shape.is === 'text');
+const widths = [280, 308, 343, 359, 375, 420];
+
+test.each(widths)('at %i px, a band says what it is, not only how long', (width) => {
+  for (const height of [280, 420])
+    expect(textsAt(width, height).map(({ text }) => text)).toContain('both claim it for 4.5 s');
+});
+
+test.each(widths)('at %i px, a label keeps clear of its lane’s name', (width) => {
+  const [name, label] = ['Ana', 'frozen for 20 s'].map((word) =>
+    textsAt(width, 300).find(({ text }) => text === word)!,
+  );
+  expect(label!.x - name!.x - textWidth('Ana', name!.size, true)).toBeGreaterThan(7);
+});
