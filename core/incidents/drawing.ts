@@ -1,5 +1,5 @@
 /** An incident's figure with its timeline. */
-import type { Figure } from '../pictures/timeline/figure.ts';
+import type { Figure } from '../pictures/timeline/timeline.ts';
 import { incidentFigure, type FigureWindow, incidentWindow, gapsIn } from './figure.ts';
 import type { ServerHistory } from './read-history.ts';
 import { formatDay, removerOf } from './wording.ts';

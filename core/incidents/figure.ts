@@ -7,7 +7,7 @@ import {
   type Mark,
   type Span,
   type Wedge,
-} from '../pictures/timeline/figure.ts';
+} from '../pictures/timeline/timeline.ts';
 import { cutAt } from '../pictures/timeline/spans.ts';
 import type { Ephemeral, EphemeralKind, TimeRange } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';

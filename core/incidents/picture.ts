@@ -1,4 +1,4 @@
-import type { Figure } from '../pictures/timeline/figure.ts';
+import type { Figure } from '../pictures/timeline/timeline.ts';
 import { fillLines } from '../pictures/shapes/shape.ts';
 import { svgOf } from '../pictures/timeline/timeline-svg.ts';
 import { escaped } from '../text/escaped.ts';

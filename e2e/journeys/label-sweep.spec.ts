@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import { svgInPage } from '../../core/pictures/shapes/in-page.ts';
 import { looks } from '../../core/pictures/shapes/looks.ts';
 import { extraHeight } from '../../core/pictures/timeline/plan-notes.ts';

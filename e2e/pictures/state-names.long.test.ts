@@ -1,7 +1,7 @@
 /** Stages, timelines and sentences are swept beside their pinned pictures. This sweeps the statecharts. */
 import { expect, test } from 'vitest';
 import { describeDiagram } from '../../core/pictures/statechart/diagram.ts';
-import { layOut } from '../../core/pictures/statechart/layout.ts';
+import { layOut } from '../../core/pictures/statechart/running/layout.ts';
 import { chartOf } from '../../web/build/charts/chart-of.ts';
 import { allMachines } from '../../web/build/charts/charts.ts';
 import { elkIn } from '../../web/build/charts/elk.ts';

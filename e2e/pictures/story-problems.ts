@@ -1,6 +1,6 @@
 /** Rules for every story's stages and statecharts. They are checked beside the pinned pictures, which need the same takes. */
-import { layoutOf } from '../../core/pictures/statechart/draw-chart.ts';
-import { type ChartScene, machinesOf, sceneOf } from '../../core/pictures/statechart/scene.ts';
+import { layoutOf } from '../../core/pictures/statechart/running/draw-chart.ts';
+import { type ChartScene, machinesOf, sceneOf } from '../../core/pictures/statechart/running/scene.ts';
 import { machineWords } from '../../core/pictures/statechart/word-table.ts';
 import type { PageDrawing } from '../../core/pictures/shapes/in-page.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';

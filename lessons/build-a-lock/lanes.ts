@@ -2,7 +2,7 @@ import { claimsOf } from '../../core/analysis/facts/claims.ts';
 import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
 import type { Holding } from '../../core/analysis/facts/holdings.ts';
 import { effectsIn, type Step, stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Arrow, Band, Lane, Mark } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow, Band, Lane, Mark } from '../../core/pictures/timeline/timeline.ts';
 import type { BandOf, LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
 import { lockSpans } from '../../core/pictures/timeline/lanes/lock.ts';

@@ -6,7 +6,7 @@ import { amendLane } from '../kit/amend-lane.ts';
 import type { BandOf, LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { harms } from '../../core/pictures/timeline/lanes/bands.ts';
 import { service } from '../../core/pictures/timeline/lanes/calls.ts';
-import type { Arrow } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow } from '../../core/pictures/timeline/timeline.ts';
 import { type Breaker, periodsIn, breakerOf } from '../../core/analysis/facts/breaker.ts';
 import { during, ground, isIn } from '../../core/pictures/timeline/spans.ts';
 import { stallsOf } from './two-servers.ts';

@@ -4,7 +4,7 @@ import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { sentMs, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { type LookChange, ground, inTurn, type Look, blank } from '../../core/pictures/timeline/spans.ts';
 import { stampText } from '../../core/text/stamp.ts';
-import type { Arrow } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow } from '../../core/pictures/timeline/timeline.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 

@@ -1,7 +1,7 @@
 import { requestsIn } from '../../core/analysis/facts/calls.ts';
 import { actsOf, hasLeft } from '../../core/analysis/facts/programs.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { arrowsOf } from '../../core/pictures/timeline/lanes/messages.ts';
 import { chargedOrders, programLane } from '../../core/pictures/timeline/lanes/programs.ts';

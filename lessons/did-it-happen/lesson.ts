@@ -6,7 +6,7 @@ import { asker, bank, withStatement } from '../../core/simulator/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/analysis/check/charged-once.ts';
 import { stepsOf, stepsWith } from '../../core/analysis/facts/steps.ts';
 import { all } from '../../core/analysis/check/verdict.ts';
-import type { Arrow } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow } from '../../core/pictures/timeline/timeline.ts';
 import { counted } from '../../core/text/count.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { Trace, TraceRecord, Typed } from '../../core/trace/record.ts';

@@ -1,5 +1,5 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Mark, Span } from '../../core/pictures/timeline/figure.ts';
+import type { Mark, Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { requestsIn, isAnswered } from '../../core/analysis/facts/calls.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';

@@ -1,4 +1,4 @@
-import { emptyLane, type Lane } from '../../core/pictures/timeline/figure.ts';
+import { emptyLane, type Lane } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf, LaneRead, RunView } from '../../core/pictures/timeline/run-view.ts';
 
 /** A lane with some of its fields replaced. A run that doesn't have the original doesn't have this one either. */

@@ -1,7 +1,7 @@
 /** Printed code is run against its machine. `ZOOTROPE_STAGES=full` adds random runs. */
 import { describe, expect, test } from 'vitest';
 import { listingsOf } from '../../core/pictures/stage/read/code-box.ts';
-import { misfits } from '../../core/pictures/stage/read/fixtures/code-problems.ts';
+import { misfits } from '../../core/pictures/fixtures/code-problems.ts';
 import { findPython } from '../../e2e/servers/find-program.ts';
 import { needs } from '../../e2e/suite/needs.ts';
 import { sampleOf } from '../../e2e/suite/sampled.ts';

@@ -1,5 +1,5 @@
 import type { Check } from '../../core/analysis/check/verdict.ts';
-import type { FigureSpec } from '../../core/pictures/timeline/figure-of.ts';
+import type { FigureSpec } from '../../core/pictures/timeline/timeline-of.ts';
 import type { Cue, Scenario } from '../../core/simulator/scenario/scenario.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Knobs, Vantage } from '../../core/trace/record.ts';

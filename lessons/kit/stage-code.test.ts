@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/pictures/stage/stage.ts';
 import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
-import { linesAround } from '../../core/pictures/stage/paint/code-excerpt.ts';
+import { linesAround } from '../../core/pictures/stage/paint/listings/code-excerpt.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import { finishedStage } from '../../core/pictures/stage/read/hindsight.ts';
-import { codeProblems } from '../../core/pictures/stage/read/fixtures/code-problems.ts';
+import { codeProblems } from '../../core/pictures/fixtures/code-problems.ts';
 import { lessons } from '../index.ts';
 import { runOf } from './fixtures/means.ts';
 import { smallRun } from './fixtures/small-runs.ts';

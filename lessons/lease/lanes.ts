@@ -1,5 +1,5 @@
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Mark } from '../../core/pictures/timeline/figure.ts';
+import type { Mark } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { decisionsOf } from './readings.ts';
 

@@ -1,5 +1,5 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Arrow, Span } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow, Span } from '../../core/pictures/timeline/timeline.ts';
 import { holdingsOf } from '../../core/analysis/facts/holdings.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { stopAt } from '../../core/pictures/timeline/lanes/states.ts';

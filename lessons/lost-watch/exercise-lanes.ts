@@ -1,6 +1,6 @@
 import { actsOf } from '../../core/analysis/facts/programs.ts';
 import { znodeChanges } from '../../core/analysis/facts/znodes.ts';
-import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { cutAt, ground, inTurn } from '../../core/pictures/timeline/spans.ts';
 import { programLane, watchArrows } from '../../core/pictures/timeline/lanes/programs.ts';

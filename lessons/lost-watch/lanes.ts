@@ -1,4 +1,4 @@
-import type { Arrow, Band, Mark, Span } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow, Band, Mark, Span } from '../../core/pictures/timeline/timeline.ts';
 import type { BandOf, LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { requestsIn, type RequestInterval } from '../../core/analysis/facts/calls.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';

@@ -1,5 +1,5 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Arrow, Span } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow, Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { queueOf } from '../../core/analysis/facts/holdings.ts';

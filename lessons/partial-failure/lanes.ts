@@ -1,5 +1,5 @@
 import { recordOf } from '../kit/outcome/note.ts';
-import type { Arrow, Mark } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow, Mark } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { type Step, stepsOf, stepsInto } from '../../core/analysis/facts/steps.ts';
 import { stockChangesOf } from '../../core/analysis/facts/stock.ts';

@@ -9,8 +9,8 @@ import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
 import { harms } from '../../core/pictures/timeline/lanes/bands.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
-import { figureOf } from '../../core/pictures/timeline/figure-of.ts';
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import { figureOf } from '../../core/pictures/timeline/timeline-of.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import { serviceRun } from '../kit/fixtures/service-run.ts';
 
 const looks: Line = ['client/lookup', 'notified', 'looking'];

@@ -1,7 +1,7 @@
 import { claimsOf } from '../../core/analysis/facts/claims.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { actsOf, hasLeft } from '../../core/analysis/facts/programs.ts';
-import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { during } from '../../core/pictures/timeline/spans.ts';
 import { owned, silencesOf } from '../../core/pictures/timeline/lanes/lock.ts';

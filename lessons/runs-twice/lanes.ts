@@ -1,7 +1,7 @@
 import { amendLane } from '../kit/amend-lane.ts';
 import { isComplete, effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
-import type { Arrow, Span } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow, Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { ground, inTurn, type LookChange } from '../../core/pictures/timeline/spans.ts';
 import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';

@@ -4,7 +4,7 @@ import { choose } from '../kit/choose.ts';
 import { draw, play } from '../kit/run.ts';
 import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';

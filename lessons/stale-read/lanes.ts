@@ -10,7 +10,7 @@ import { nameOf } from '../../core/text/names.ts';
 import { machineOf, participantOf } from '../../core/trace/participant-of.ts';
 import { wordsFor } from '../../core/pictures/words/state-words.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
-import type { Arrow } from '../../core/pictures/timeline/figure.ts';
+import type { Arrow } from '../../core/pictures/timeline/timeline.ts';
 import { arrowOf, arrowsOf } from '../../core/pictures/timeline/lanes/messages.ts';
 import { type Known, knownIn } from './checks.ts';
 

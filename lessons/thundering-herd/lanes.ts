@@ -1,4 +1,4 @@
-import type { Mark, Span } from '../../core/pictures/timeline/figure.ts';
+import type { Mark, Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { requestsIn, isAnswered } from '../../core/analysis/facts/calls.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';

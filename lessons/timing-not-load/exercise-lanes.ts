@@ -2,7 +2,7 @@ import { deathOf } from '../../core/analysis/facts/faults.ts';
 import { actsOf } from '../../core/analysis/facts/programs.ts';
 import { inRows } from '../../core/analysis/facts/rows.ts';
 import { endMsOf, stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { crossAt } from '../../core/pictures/timeline/lanes/states.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';

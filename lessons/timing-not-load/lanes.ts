@@ -1,5 +1,5 @@
 import { amendLane } from '../kit/amend-lane.ts';
-import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { callsTo } from '../../core/analysis/facts/calls.ts';
 import { callers } from '../../core/pictures/timeline/lanes/callers.ts';

@@ -1,6 +1,6 @@
 import { inRows } from '../../core/analysis/facts/rows.ts';
 import { expiriesOf } from '../../core/analysis/facts/sessions.ts';
-import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import { counted } from '../../core/text/count.ts';
 import { throttledCalls } from './checks.ts';

@@ -1,6 +1,6 @@
 import { writesOf } from '../../core/analysis/facts/writes.ts';
 import type { LaneOf } from '../../core/pictures/timeline/run-view.ts';
-import type { Span } from '../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../core/pictures/timeline/timeline.ts';
 import { blank, inTurn, type Look } from '../../core/pictures/timeline/spans.ts';
 import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
 import { amendLane } from '../kit/amend-lane.ts';

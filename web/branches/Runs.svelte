@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
-  import type { Figure as Drawn } from '../../core/pictures/timeline/figure.ts';
+  import type { Figure as Drawn } from '../../core/pictures/timeline/timeline.ts';
   import { runKey } from '../address/address.ts';
   import Figure from '../figure/Figure.svelte';
   import { requestFigure } from '../run/runner.ts';

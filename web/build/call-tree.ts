@@ -1,5 +1,5 @@
 import { stratify, tree, type HierarchyPointNode } from 'd3-hierarchy';
-import type { Lane } from '../../core/pictures/timeline/figure.ts';
+import type { Lane } from '../../core/pictures/timeline/timeline.ts';
 import { withUnit } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { TracedCall } from '../../lessons/kit/story/calls-for.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';

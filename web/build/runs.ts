@@ -1,5 +1,5 @@
 /** The runs and figures that several pages show. Each is simulated once and cached. */
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import { withLanes } from '../../core/pictures/timeline/with-lanes.ts';
 import { run } from '../../core/authoring/language/index.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';

@@ -1,6 +1,6 @@
 /** `NAME-card.svg`: the picture on a card. Pages fetch it when the card comes into view: see `web/site/thumbnail.ts`. */
 import { painterOf } from '../../core/pictures/drawings/painters.ts';
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import type { Shape } from '../../core/pictures/shapes/shape.ts';
 import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { pacingOf } from '../../core/pictures/stage/paint/pacing.ts';

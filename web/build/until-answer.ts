@@ -1,4 +1,4 @@
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 
 /** Stops a figure just before the first harm and puts a question mark there, so that it doesn't give the answer away. */
 export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; asks: string } {

@@ -5,7 +5,7 @@
   import { notesHeight } from '../../core/pictures/timeline/plan-notes.ts';
   import type { ComponentProps } from 'svelte';
   import { xOf } from '../../core/pictures/timeline/axis.ts';
-  import type { Lane } from '../../core/pictures/timeline/figure.ts';
+  import type { Lane } from '../../core/pictures/timeline/timeline.ts';
   import { planOf } from '../../core/pictures/timeline/plan.ts';
   import { textWidth } from '../../core/pictures/shapes/shape.ts';
   import Figure from '../figure/Figure.svelte';

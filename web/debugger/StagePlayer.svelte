@@ -1,12 +1,12 @@
 <!-- The stage with the transport, the step's sentence and the strip. It fills its parent. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Figure } from '../../core/pictures/timeline/figure.ts';
+  import type { Figure } from '../../core/pictures/timeline/timeline.ts';
   import { hasChart } from '../../core/pictures/stage/has-chart.ts';
   import { stageLooks } from '../../core/pictures/stage/paint/looks.ts';
   import { cardInFocus } from '../../core/pictures/stage/paint/picture.ts';
   import { hasHappened } from '../../core/pictures/stage/track.ts';
-  import { figureStrip } from '../../core/pictures/strip/figure-strip.ts';
+  import { figureStrip } from '../../core/pictures/strip/finished-strip.ts';
   import { compactHeight } from '../../core/pictures/strip/plan-strip.ts';
   import type { Cursor } from './cursor.svelte.ts';
   import { handlePlayerKey } from '../player/keys.ts';

@@ -2,7 +2,7 @@ import { extraHeight, notesHeight } from '../../core/pictures/timeline/plan-note
 import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { make } from '../../core/embedding/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import type { Stop, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
 import type { StopList } from '../../lessons/kit/element/attributes.ts';
 import { keepRoom, type PictureNeeds } from './keep-room.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import { elementsOf } from '../../core/pictures/timeline/timeline-svg.ts';
 import { markupOf } from '../../core/pictures/shapes/svg.ts';
 import { escaped } from '../../core/text/escaped.ts';

@@ -1,6 +1,6 @@
 <!-- Draws a figure in the available space. All layout comes from `sheetOf`. -->
 <script lang="ts">
-  import type { Figure } from '../../core/pictures/timeline/figure.ts';
+  import type { Figure } from '../../core/pictures/timeline/timeline.ts';
   import { sheetOf } from '../../core/pictures/timeline/layout.ts';
   import { looks } from '../../core/pictures/shapes/looks.ts';
   import type { Room, DragGrip } from '../../core/pictures/timeline/plan.ts';

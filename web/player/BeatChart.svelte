@@ -1,7 +1,7 @@
 <!-- The part of a statechart that a beat's controls can reach. -->
 <script lang="ts">
   import type { ChartGraph } from '../../core/pictures/statechart/chart.ts';
-  import { chartShapes } from '../../core/pictures/statechart/live.ts';
+  import { chartShapes } from '../../core/pictures/statechart/running/live.ts';
   import { instantAt } from '../../core/pictures/stage/track.ts';
   import Canvas from './Canvas.svelte';
   import type { RunFrame } from './run-source.ts';

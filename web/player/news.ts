@@ -1,5 +1,5 @@
 import type { ChartGraph } from '../../core/pictures/statechart/chart.ts';
-import { latestChange } from '../../core/pictures/statechart/live.ts';
+import { latestChange } from '../../core/pictures/statechart/running/live.ts';
 import { indexAt, instantAt } from '../../core/pictures/stage/track.ts';
 import type { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 

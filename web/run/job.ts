@@ -1,5 +1,5 @@
 import type { Finding } from '../../core/analysis/check/verdict.ts';
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import type { DebuggedRun } from '../../core/pictures/debugger/debugged-run.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';

@@ -1,6 +1,6 @@
 import { isComplete } from '../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
-import { figureOf } from '../../core/pictures/timeline/figure-of.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import { figureOf } from '../../core/pictures/timeline/timeline-of.ts';
 import type { Words } from '../../core/pictures/words/state-words.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { debuggedRun } from '../../core/pictures/debugger/debugged-run.ts';

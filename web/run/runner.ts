@@ -1,5 +1,5 @@
 /** Simulates the run at an address, each job in a worker of its own. All functions throw as `ask` does. */
-import type { Figure } from '../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../core/pictures/timeline/timeline.ts';
 import type { RunAddress } from '../address/address.ts';
 import { ask, nextTask } from '../worker.ts';
 import { createRunWorker, type RunReplies, type RunResult, type RunTask } from './job.ts';

@@ -1,6 +1,6 @@
 <!-- Paints a chart, with the looks that the stage player has added. If it doesn't fit, it scrolls, and keeps its focus in view. -->
 <script lang="ts">
-  import type { ChartDrawing } from '../../core/pictures/statechart/draw-chart.ts';
+  import type { ChartDrawing } from '../../core/pictures/statechart/running/draw-chart.ts';
   import type { Box } from '../../core/pictures/shapes/shape.ts';
   import { createPainter } from './painter.ts';
 

@@ -14,9 +14,15 @@
 </script>
 
 <script lang="ts">
-  import { currentCode } from '../../core/pictures/statechart/code.ts';
-  import { describeScene, machinesOf, newsOf, sceneOf, wordedFor } from '../../core/pictures/statechart/scene.ts';
-  import { drawChart } from '../../core/pictures/statechart/draw-chart.ts';
+  import { currentCode } from '../../core/pictures/statechart/running/code.ts';
+  import {
+    describeScene,
+    machinesOf,
+    newsOf,
+    sceneOf,
+    wordedFor,
+  } from '../../core/pictures/statechart/running/scene.ts';
+  import { drawChart } from '../../core/pictures/statechart/running/draw-chart.ts';
   import { machineTitle } from '../../core/pictures/statechart/words.ts';
   import type { Stage, StageMachine } from '../../core/pictures/stage/stage.ts';
   import type { Instant } from '../../core/pictures/stage/track.ts';

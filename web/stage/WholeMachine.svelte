@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Chart } from '../../core/pictures/statechart/chart.ts';
   import { describeDiagram } from '../../core/pictures/statechart/diagram.ts';
-  import { drawDiagram } from '../../core/pictures/statechart/draw-diagram.ts';
+  import { drawDiagram } from '../../core/pictures/statechart/static/draw-diagram.ts';
   import { machineTitle } from '../../core/pictures/statechart/words.ts';
   import ChartView from './ChartView.svelte';
 

@@ -1,4 +1,4 @@
-import type { Figure } from '../../pictures/timeline/figure.ts';
+import type { Figure } from '../../pictures/timeline/timeline.ts';
 import type { Setup } from './build/setup.ts';
 import { inViewOfLoad, mayYetRecover } from './judge/excess-load.ts';
 import { harmsOf } from './judge/harms.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { paintOf } from '../../pictures/shapes/colours.ts';
 import { excerptOf, mostRows } from '../../pictures/sequence/excerpt.ts';
-import { defectsOf } from '../../pictures/sequence/fixtures/defects.ts';
+import { defectsOf } from '../../pictures/fixtures/sequence-defects.ts';
 import { mermaidSequence } from '../../pictures/sequence/mermaid-sequence.ts';
 import { columnsOf, rowText, type Sequence } from '../../pictures/sequence/sequence.ts';
 import { rowTimes } from '../../pictures/sequence/row-times.ts';

@@ -1,6 +1,6 @@
 /** No other file of the language imports this one, so a page loads the stage's code only when it shows one. */
 import { noteSentence, hasLongNames } from './unjudged-run.ts';
-import { figureOf } from '../../pictures/timeline/figure-of.ts';
+import { figureOf } from '../../pictures/timeline/timeline-of.ts';
 import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import type { Stage } from '../../pictures/stage/stage.ts';
 import type { Run } from '../../pictures/stage/read/run.ts';

@@ -1,6 +1,6 @@
 import type { Model } from '../../../lessons/kit/model.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
-import type { Figure } from '../../pictures/timeline/figure.ts';
+import type { Figure } from '../../pictures/timeline/timeline.ts';
 import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import type { DrawingPainter } from '../../pictures/stage/paint/scene.ts';
 import type { Stage } from '../../pictures/stage/stage.ts';

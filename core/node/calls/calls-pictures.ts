@@ -4,7 +4,7 @@ import { endingOf, ownRequestsOf } from '../../analysis/facts/requests.ts';
 import { stepsOf, type Step } from '../../analysis/facts/steps.ts';
 import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
 import { textRun } from '../../embedding/fence/text-run.ts';
-import type { Figure } from '../../pictures/timeline/figure.ts';
+import type { Figure } from '../../pictures/timeline/timeline.ts';
 import { svgFile } from '../../pictures/shapes/in-page.ts';
 import { markupOf } from '../../pictures/shapes/svg.ts';
 import { cropped } from '../../pictures/sequence/excerpt.ts';

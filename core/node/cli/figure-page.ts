@@ -1,5 +1,5 @@
 import { eventTimes } from '../../pictures/timeline/event-times.ts';
-import type { Figure } from '../../pictures/timeline/figure.ts';
+import type { Figure } from '../../pictures/timeline/timeline.ts';
 import { svgOf } from '../../pictures/timeline/timeline-svg.ts';
 import { escaped } from '../../text/escaped.ts';
 import { eventItem, pageOf } from '../docs/html-page.ts';

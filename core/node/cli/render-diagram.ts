@@ -2,7 +2,7 @@ import type { Diagram } from '../../pictures/statechart/diagram.ts';
 import { svgFile } from '../../pictures/shapes/in-page.ts';
 import { markupOf } from '../../pictures/shapes/svg.ts';
 import { diagramDrawing } from '../../pictures/views/machine.ts';
-import { mermaidDiagram } from '../../pictures/statechart/mermaid-diagram.ts';
+import { mermaidDiagram } from '../../pictures/statechart/static/mermaid-diagram.ts';
 import { pageOf } from '../docs/html-page.ts';
 import { placeDiagram } from '../own-machine/place-diagram.ts';
 

@@ -1,6 +1,6 @@
 import type { ELK } from 'elkjs';
 import { type Diagram, type PlacedDiagram, statesIn } from '../../pictures/statechart/diagram.ts';
-import { layOutDiagram } from '../../pictures/statechart/lay-out-diagram.ts';
+import { layOutDiagram } from '../../pictures/statechart/static/lay-out-diagram.ts';
 import { UsageError } from '../../text/usage-error.ts';
 
 /** Beyond this, a layout takes many seconds, and nobody could read it. */

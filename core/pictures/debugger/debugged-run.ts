@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import { indexWithMoments, keySteps, type NarratedIndex } from './moments.ts';
 import type { CauseIndex } from '../stage/why.ts';
 import type { Stage } from '../stage/stage.ts';

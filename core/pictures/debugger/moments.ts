@@ -1,5 +1,5 @@
 import type { Trace } from '../../trace/record.ts';
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import { countUntil } from './count-until.ts';
 import type { StageStep } from '../stage/stage.ts';
 import { indexTrace, type TraceIndex } from './trace-index.ts';

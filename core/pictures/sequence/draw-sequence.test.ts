@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { describeSequence } from './describe-sequence.ts';
 import { drawSequence } from './draw-sequence.ts';
 import { excerptAtRow } from './excerpt.ts';
-import { boxOf, defectsOf } from './fixtures/defects.ts';
+import { boxOf, defectsOf } from '../fixtures/sequence-defects.ts';
 import { rowTimes } from './row-times.ts';
 import type { MessageRow, NoteRow, Sequence, SequenceRow } from './sequence.ts';
 import { blockOf } from './text-block.ts';

@@ -1,6 +1,6 @@
 import type { Bill } from '../../analysis/facts/bills.ts';
 import type { Heading } from '../../text/names.ts';
-import type { Tone } from '../timeline/figure.ts';
+import type { Tone } from '../timeline/timeline.ts';
 import type { StageCache } from './cache-data.ts';
 import type { StageHerd } from './herd.ts';
 import type { ScreenClock } from './screen-clock.ts';

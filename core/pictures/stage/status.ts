@@ -1,5 +1,5 @@
 /** What boxes and the drawings that replace them have in common. */
-import type { Tone } from '../timeline/figure.ts';
+import type { Tone } from '../timeline/timeline.ts';
 import type { Instant } from './track.ts';
 
 /** A few words and their colour. */

@@ -1,4 +1,4 @@
-import type { Tone } from '../timeline/figure.ts';
+import type { Tone } from '../timeline/timeline.ts';
 import type { MachineMove } from '../stage/stage.ts';
 import type { Diagram, PlacedDiagram } from './diagram.ts';
 import { type ChartTrigger, triggerWords } from './words.ts';

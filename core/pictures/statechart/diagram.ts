@@ -5,7 +5,7 @@
  *                 └─────▶ Mermaid
  */
 import type { AnyStateNode } from 'xstate';
-import type { Tone } from '../timeline/figure.ts';
+import type { Tone } from '../timeline/timeline.ts';
 import type { Box } from '../shapes/shape.ts';
 import type { Point } from '../shapes/canvas.ts';
 

@@ -1,4 +1,4 @@
-import type { Arrow } from '../timeline/figure.ts';
+import type { Arrow } from '../timeline/timeline.ts';
 import type { Box } from '../shapes/shape.ts';
 import { cross, type Point } from '../shapes/canvas.ts';
 import type { Pen } from '../stage/paint/pen.ts';

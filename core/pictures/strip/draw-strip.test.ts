@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { emptyLane, type Figure, type Lane, type Span } from '../timeline/figure.ts';
+import { emptyLane, type Figure, type Lane, type Span } from '../timeline/timeline.ts';
 import { stripShapes } from './draw-strip.ts';
-import { figureStrip } from './figure-strip.ts';
+import { figureStrip } from './finished-strip.ts';
 import { planStrip } from './plan-strip.ts';
 
 const laptop = { width: 775, height: 178 };

@@ -1,4 +1,4 @@
-import type { Tone } from '../timeline/figure.ts';
+import type { Tone } from '../timeline/timeline.ts';
 import { clamp } from '../stage/paint/scene.ts';
 import type { StageSession } from '../stage/stage.ts';
 import type { Track } from '../stage/track.ts';

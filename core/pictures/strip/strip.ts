@@ -1,8 +1,8 @@
 import type { Axis } from '../timeline/axis.ts';
-import type { Arrow, Cells, Lane, Mark, Tone } from '../timeline/figure.ts';
+import type { Arrow, Cells, Lane, Mark, Tone } from '../timeline/timeline.ts';
 import type { StageSession } from '../stage/stage.ts';
 
-/** The timeline under a stage. `figure-strip.ts` makes it from a finished run, and `live-strip.ts` from an open one. */
+/** The timeline under a stage. `finished-strip.ts` makes it from a finished run, and `live-strip.ts` from an open one. */
 export interface Strip {
   period: Omit<Axis, 'left' | 'right'>;
   /** Nothing later is drawn, except what is already due. */

@@ -1,5 +1,5 @@
 import { formatTimeOfDay } from '../../text/duration.ts';
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 
 /** A linear time axis: no stretch is compressed. */
 export interface Axis {

@@ -2,7 +2,7 @@ import { area, cross, line, type Canvas, type Point, type TextAnchor } from '../
 import { drawNumber, lanePosition, write, mention, x, type Sheet } from './sheet.ts';
 import { groupBy } from '../../collections/group-by.ts';
 import { isLine } from './draw-spans.ts';
-import type { Arrow } from './figure.ts';
+import type { Arrow } from './timeline.ts';
 import { thinPart, type LanePosition } from './plan.ts';
 import { type Box, smallest } from '../shapes/shape.ts';
 

@@ -1,5 +1,5 @@
 import { formatRoughDuration } from '../../text/duration.ts';
-import type { Band, Figure } from './figure.ts';
+import type { Band, Figure } from './timeline.ts';
 import { type Box, isInside, touch, smallest } from '../shapes/shape.ts';
 import { type Canvas, line, rect, textBox, type TextAnchor } from '../shapes/canvas.ts';
 import { lanePosition, write, mention, x, type Sheet, type TextStyle } from './sheet.ts';

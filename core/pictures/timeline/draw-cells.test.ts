@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Figure, Lane } from './figure.ts';
+import type { Figure, Lane } from './timeline.ts';
 import { shapesOf } from './layout.ts';
 import type { Room } from './plan.ts';
 import type { Shape } from '../shapes/shape.ts';

@@ -1,4 +1,4 @@
-import type { Cells } from './figure.ts';
+import type { Cells } from './timeline.ts';
 import type { LanePosition } from './plan.ts';
 import { type Box, px, type Shape } from '../shapes/shape.ts';
 import { x, type Sheet } from './sheet.ts';

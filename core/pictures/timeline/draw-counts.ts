@@ -1,5 +1,5 @@
 import { counted } from '../../text/count.ts';
-import type { Lane } from './figure.ts';
+import type { Lane } from './timeline.ts';
 import { labelSize, type LanePosition } from './plan.ts';
 import { type Box, px, smallest } from '../shapes/shape.ts';
 import { area, line, type Canvas, type Point, rect, type TextAnchor } from '../shapes/canvas.ts';

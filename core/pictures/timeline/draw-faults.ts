@@ -1,5 +1,5 @@
 import { formatRoughDuration } from '../../text/duration.ts';
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { type LanePosition, labelSize } from './plan.ts';
 import { type Box, textWidth } from '../shapes/shape.ts';
 import { type Canvas, line } from '../shapes/canvas.ts';

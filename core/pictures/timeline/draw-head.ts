@@ -1,7 +1,7 @@
 import { type Box, elided, smallest } from '../shapes/shape.ts';
 import { cellsAt } from './draw-cells.ts';
 import { counted } from '../../text/count.ts';
-import type { Lane } from './figure.ts';
+import type { Lane } from './timeline.ts';
 import type { LanePosition } from './plan.ts';
 import type { TextAnchor } from '../shapes/canvas.ts';
 import { keepClear, write, x, type Sheet } from './sheet.ts';

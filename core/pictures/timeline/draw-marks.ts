@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/group-by.ts';
 import { counted } from '../../text/count.ts';
-import type { Lane, Mark } from './figure.ts';
+import type { Lane, Mark } from './timeline.ts';
 import { type LanePosition, labelSize } from './plan.ts';
 import { textWidth } from '../shapes/shape.ts';
 import { type Canvas, cross, type Point, rect, type TextAnchor } from '../shapes/canvas.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { noteRows, noteSizes, type PlannedNote } from './plan-notes.ts';
 import { pinned } from '../shapes/shape.ts';
 import { type Canvas, line, placeText, rect } from '../shapes/canvas.ts';

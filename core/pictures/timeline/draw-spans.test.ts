@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyLane, type Figure, type Span } from './figure.ts';
+import { emptyLane, type Figure, type Span } from './timeline.ts';
 import { shapesOf } from './layout.ts';
 
 /** Forty rows, each of which ends a little later than the one above. */

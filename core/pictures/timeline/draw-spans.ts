@@ -1,7 +1,7 @@
 import { drawCells } from './draw-cells.ts';
 import { type Canvas, hatch, rect } from '../shapes/canvas.ts';
 import { type Sheet, x } from './sheet.ts';
-import type { Span } from './figure.ts';
+import type { Span } from './timeline.ts';
 import { type LanePosition, thinPart } from './plan.ts';
 import { type Box, px } from '../shapes/shape.ts';
 

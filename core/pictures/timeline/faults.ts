@@ -2,7 +2,7 @@
 import { affectedBy, faultIntervals, faultOf, faultRecordsOf, isEmptyFault } from '../../analysis/facts/faults.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { RecordOf } from '../../trace/record.ts';
-import type { LaneFault, Lane } from './figure.ts';
+import type { LaneFault, Lane } from './timeline.ts';
 import type { RunView } from './run-view.ts';
 
 type Note = NonNullable<Lane['notes']>[number];

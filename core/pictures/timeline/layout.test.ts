@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import { type Arrow, type Band, emptyLane, type Figure, type Lane, type Mark, type Span } from './figure.ts';
+import { type Arrow, type Band, emptyLane, type Figure, type Lane, type Mark, type Span } from './timeline.ts';
 import { shapesOf } from './layout.ts';
 import { planOf, type Room } from './plan.ts';
 import { type Box, isInside, type Shape, textWidth, touch, smallest } from '../shapes/shape.ts';

@@ -8,7 +8,7 @@ import { drawStairs, drawWedges, nameStairs, nameWedges } from './draw-counts.ts
 import { drawHead, drawSettings } from './draw-head.ts';
 import { drawAhead, drawGrip, drawNow } from './draw-now.ts';
 import { drawSpans, isLine } from './draw-spans.ts';
-import type { Figure, Lane } from './figure.ts';
+import type { Figure, Lane } from './timeline.ts';
 import { drawLegend, type Legend, legendHeight, legendOf, withHeight } from '../shapes/legend.ts';
 import { nameLeftOverSpans, nameSpans } from './name-spans.ts';
 import { planOf, type Room } from './plan.ts';

@@ -2,7 +2,7 @@
 import { groupBy } from '../../collections/group-by.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
 import { boxOf, drawSpan, isGrowing, isLine, isSpeck, rowLookOf, toneOf } from './draw-spans.ts';
-import type { Figure, Lane, Span } from './figure.ts';
+import type { Figure, Lane, Span } from './timeline.ts';
 import { type LanePosition, labelSize } from './plan.ts';
 import { writeInOneOrTwoLines } from './two-lines.ts';
 import { type Box, textWidth, touch, smallest } from '../shapes/shape.ts';

@@ -1,4 +1,4 @@
-import type { Figure, Lane } from './figure.ts';
+import type { Figure, Lane } from './timeline.ts';
 import { notesHeight } from './plan-notes.ts';
 import { faultHeight, planOf } from './plan.ts';
 

@@ -1,5 +1,5 @@
 import { withUnbrokenTimes } from '../../text/count.ts';
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { breakLine, textWidth, wrapLines } from '../shapes/shape.ts';
 
 type NoteRoom = { width: number; height?: number; isCard?: boolean };

@@ -1,6 +1,6 @@
 import { notesHeight } from './plan-notes.ts';
 import { axisOf, type Axis } from './axis.ts';
-import type { Figure, Lane, Span } from './figure.ts';
+import type { Figure, Lane, Span } from './timeline.ts';
 import { textWidth, smallest } from '../shapes/shape.ts';
 
 /** The space available to a figure, and what to show in it. */

@@ -1,7 +1,7 @@
 import type { Harm } from '../../analysis/check/harm.ts';
 import type { Words } from '../words/state-words.ts';
 import { endMsOf } from '../../analysis/facts/steps.ts';
-import type { Lane, Arrow, Band } from './figure.ts';
+import type { Lane, Arrow, Band } from './timeline.ts';
 import { type Naming, plainNaming } from '../../text/names.ts';
 import type { Trace } from '../../trace/record.ts';
 

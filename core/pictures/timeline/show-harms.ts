@@ -1,7 +1,7 @@
 /** Colours a figure by the harms of its run. A lane only says where harm would show; the judge says whether there is any. */
 
 import type { Harm } from '../../analysis/check/harm.ts';
-import { type Arrow, type Band, type Lane, type Tone, emptyLane } from './figure.ts';
+import { type Arrow, type Band, type Lane, type Tone, emptyLane } from './timeline.ts';
 
 type Parts = { lanes: Lane[]; arrows: Arrow[]; bands: Band[] };
 

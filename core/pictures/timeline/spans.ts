@@ -1,4 +1,4 @@
-import type { Lane, Span, Tone } from './figure.ts';
+import type { Lane, Span, Tone } from './timeline.ts';
 import { indexAfter, joinIntervals } from '../../analysis/facts/intervals.ts';
 import type { Interval } from '../../analysis/facts/steps.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { timelineDrawing } from './timeline-drawing.ts';
 import { type DrawingSize, svgInPage } from '../shapes/in-page.ts';
 import { paintOf, type Theme } from '../shapes/colours.ts';

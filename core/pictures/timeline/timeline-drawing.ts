@@ -1,4 +1,4 @@
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
 import { explainedShapes, legendFor } from './layout.ts';
 import { naturalHeight } from './natural-height.ts';

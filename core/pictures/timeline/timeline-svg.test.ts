@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { looks } from '../shapes/looks.ts';
 import { allColours } from '../shapes/colours.ts';
 import { svgOf } from './timeline-svg.ts';

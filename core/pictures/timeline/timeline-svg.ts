@@ -1,5 +1,5 @@
 import { escaped } from '../../text/escaped.ts';
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { shapesOf } from './layout.ts';
 import { looks } from '../shapes/looks.ts';
 import { colours, type Theme } from '../shapes/colours.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 
 /** @returns these lanes, and what is drawn between them. @throws {RangeError} for a lane that the figure doesn't have. */
 export function withLanes(figure: Figure, ids: readonly string[] | undefined): Figure {

@@ -1,6 +1,6 @@
 import { recordsOfKind, stepsOn } from '../../analysis/facts/steps.ts';
 import type { RecordOf, Trace } from '../../trace/record.ts';
-import type { Figure } from './figure.ts';
+import type { Figure } from './timeline.ts';
 import { simulatedFaults } from '../../simulator/scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';

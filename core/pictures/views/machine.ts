@@ -1,7 +1,7 @@
-import { columnLayout } from '../statechart/column-layout.ts';
-import { diagramText, padding } from '../statechart/diagram-text.ts';
+import { columnLayout } from '../statechart/static/column-layout.ts';
+import { diagramText, padding } from '../statechart/static/diagram-text.ts';
 import { describeDiagram, type PlacedDiagram } from '../statechart/diagram.ts';
-import { drawDiagram, pinnedWithCode, viewOf } from '../statechart/draw-diagram.ts';
+import { drawDiagram, pinnedWithCode, viewOf } from '../statechart/static/draw-diagram.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
 import { fillLines, pinned } from '../shapes/shape.ts';
 import { Pen } from '../stage/paint/pen.ts';

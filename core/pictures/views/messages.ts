@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import { excerptOf } from '../sequence/excerpt.ts';
 import { sequenceDrawings } from '../sequence/sequence-drawing.ts';
 import { rowsShowing, type Sequence } from '../sequence/sequence.ts';

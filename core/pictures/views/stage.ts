@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
 import { drawLegend, legendOf } from '../shapes/legend.ts';
 import { pinned } from '../shapes/shape.ts';

@@ -1,8 +1,8 @@
 import type { ChartGraph } from '../statechart/chart.ts';
-import { drawChart } from '../statechart/draw-chart.ts';
-import { type ChartPlace, type ChartScene, describeScene, sceneOf, wordedFor } from '../statechart/scene.ts';
+import { drawChart } from '../statechart/running/draw-chart.ts';
+import { type ChartPlace, type ChartScene, describeScene, sceneOf, wordedFor } from '../statechart/running/scene.ts';
 import { machineTitle } from '../statechart/words.ts';
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
 import type { Box } from '../shapes/shape.ts';
 import { markOf } from '../stage/paint/pen.ts';

@@ -1,6 +1,6 @@
 /** Every view of a run stops at steps of its stage. */
 import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
 import { positionAt, type StagePosition } from '../stage/paint/playback.ts';
 import type { Stage, StageStep } from '../stage/stage.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
 import { positionAt } from '../stage/paint/playback.ts';
 import { askedPosition, type SteppedInput, steppedView } from './stops.ts';

@@ -1,5 +1,5 @@
 /** What the views have in common. Each takes its own input and an `AskedTime`, and returns `ViewSteps`. */
-import type { Figure } from '../timeline/figure.ts';
+import type { Figure } from '../timeline/timeline.ts';
 import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
 
 /** The views of a run. A machine without a run has no name to choose. */

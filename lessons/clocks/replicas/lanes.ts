@@ -6,7 +6,7 @@ import {
   replicatedWritesOf,
 } from '../../../core/analysis/facts/replicated-writes.ts';
 import { stepsOf } from '../../../core/analysis/facts/steps.ts';
-import type { Arrow } from '../../../core/pictures/timeline/figure.ts';
+import type { Arrow } from '../../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../../core/pictures/timeline/run-view.ts';
 import { blank, during, ground, inTurn, type Look, type LookChange } from '../../../core/pictures/timeline/spans.ts';
 import { nameOf } from '../../../core/text/names.ts';

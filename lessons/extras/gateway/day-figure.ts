@@ -1,4 +1,4 @@
-import { emptyLane, type Figure, type Span } from '../../../core/pictures/timeline/figure.ts';
+import { emptyLane, type Figure, type Span } from '../../../core/pictures/timeline/timeline.ts';
 import type { KnobTurn } from '../../../core/simulator/scenario/decision.ts';
 import { incidents, changeText, patienceMs, type GameSetting, endMs } from './rules.ts';
 import type { Tally } from './tally.ts';

@@ -1,7 +1,7 @@
 /** The released edition: a worker makes three calls, and each is late for a different reason. */
 
 import { reached } from '../../../core/analysis/check/verdict.ts';
-import type { Span } from '../../../core/pictures/timeline/figure.ts';
+import type { Span } from '../../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../../core/pictures/timeline/run-view.ts';
 import { during } from '../../../core/pictures/timeline/spans.ts';
 import { formatDuration } from '../../../core/text/duration.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { TurnReply } from '../story/story.ts';
 

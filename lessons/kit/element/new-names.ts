@@ -1,4 +1,4 @@
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import { nameOf } from '../../../core/text/names.ts';
 

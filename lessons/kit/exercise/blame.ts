@@ -5,7 +5,7 @@ import { intersect } from '../../../core/analysis/facts/intervals.ts';
 import { noticeableMs } from '../../../core/analysis/facts/overlaps.ts';
 import { actsOf, firstOverlap } from '../../../core/analysis/facts/programs.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
-import type { Lane, Tone } from '../../../core/pictures/timeline/figure.ts';
+import type { Lane, Tone } from '../../../core/pictures/timeline/timeline.ts';
 import type { BandOf, LaneOf, LaneRead } from '../../../core/pictures/timeline/run-view.ts';
 import { during, ground } from '../../../core/pictures/timeline/spans.ts';
 import { bandsAt } from '../../../core/pictures/timeline/lanes/bands.ts';

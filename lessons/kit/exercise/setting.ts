@@ -1,6 +1,6 @@
 /** How an exercise stands on its lesson's stage. */
 
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import { whoIs } from '../../../core/text/names.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExerciseRun } from './play.ts';

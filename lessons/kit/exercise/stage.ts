@@ -6,7 +6,7 @@ import { builderOf } from '../../../core/pictures/drawings/builders.ts';
 import { claimsOf } from '../../../core/analysis/facts/claims.ts';
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import { viewOf } from '../../../core/pictures/timeline/run-view.ts';
 import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/pictures/stage/stage.ts';
 import { setValue } from '../../../core/pictures/stage/track.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dataOf } from '../../../core/pictures/drawings/fixtures/data-of.ts';
+import { dataOf } from '../../../core/pictures/fixtures/drawing-data.ts';
 import { painterOf } from '../../../core/pictures/drawings/painters.ts';
 import { pacingOf } from '../../../core/pictures/stage/paint/pacing.ts';
 import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';

@@ -2,7 +2,7 @@
 
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { expiriesOf } from '../../../core/analysis/facts/sessions.ts';
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import type { Stage } from '../../../core/pictures/stage/stage.ts';
 import type { StoryScene } from '../../../core/pictures/stage/read/cast.ts';
 import type { RunPlan } from '../../../core/analysis/search/opponent.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { shapesOf } from '../../../core/pictures/timeline/layout.ts';
 import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
 import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
-import { harmProblems } from '../../../core/pictures/stage/read/fixtures/harm-problems.ts';
+import { harmProblems } from '../../../core/pictures/fixtures/harm-problems.ts';
 import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exercises } from '../../exercises.ts';
 import { firstAttack } from '../fixtures/first-attack.ts';

@@ -3,8 +3,8 @@
 import { withSpawned } from '../../../core/simulator/cast/programs.ts';
 import { wordsOf } from '../../../core/pictures/timeline/lanes/words-of.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
-import { figureOf } from '../../../core/pictures/timeline/figure-of.ts';
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import { figureOf } from '../../../core/pictures/timeline/timeline-of.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import { type LaneOf, viewOf } from '../../../core/pictures/timeline/run-view.ts';
 import { hasHarmTone } from '../../../core/pictures/timeline/show-harms.ts';
 import { bothHold } from '../../../core/pictures/timeline/lanes/bands.ts';

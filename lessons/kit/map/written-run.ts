@@ -1,5 +1,5 @@
 import { viewOf, type RunView } from '../../../core/pictures/timeline/run-view.ts';
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import type { Scenario } from '../../../core/simulator/scenario/scenario.ts';
 import { runKeys } from '../../../core/analysis/search/run-keys.ts';
 import { findMappedFault, formatFaultSentence } from '../../../core/authoring/language/parse/convert-faults.ts';

@@ -1,6 +1,6 @@
 import type { Check } from '../../../core/analysis/check/verdict.ts';
 import { stepsOf, effectsIn } from '../../../core/analysis/facts/steps.ts';
-import type { Arrow, Span } from '../../../core/pictures/timeline/figure.ts';
+import type { Arrow, Span } from '../../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../../core/pictures/timeline/run-view.ts';
 import { blank, during, ground, inTurn, type Look, type LookChange } from '../../../core/pictures/timeline/spans.ts';
 import { arrowsOf, type Message } from '../../../core/pictures/timeline/lanes/messages.ts';

@@ -1,5 +1,5 @@
 /** What compiling a lesson's beat needs, and how its words get their numbers. */
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { ExerciseTask } from '../exercise/exercise.ts';
 import type { Lesson } from '../lesson.ts';

@@ -1,5 +1,5 @@
 import { oncePerTrace } from '../../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Model } from '../model.ts';
 import { draw } from '../run.ts';

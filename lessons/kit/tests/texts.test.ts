@@ -1,7 +1,7 @@
 /** A lesson and its text describe the same run twice, so they are compared at many settings. */
 import { describe, expect, test } from 'vitest';
-import { figureOf } from '../../../core/pictures/timeline/figure-of.ts';
-import type { Figure, Span } from '../../../core/pictures/timeline/figure.ts';
+import { figureOf } from '../../../core/pictures/timeline/timeline-of.ts';
+import type { Figure, Span } from '../../../core/pictures/timeline/timeline.ts';
 import { run } from '../../../core/authoring/language/index.ts';
 import { stagedRunOfText } from '../../../core/authoring/language/stage.ts';
 import type { Knobs } from '../../../core/trace/record.ts';

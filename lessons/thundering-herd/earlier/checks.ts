@@ -8,7 +8,7 @@ import {
   effectsIn,
 } from '../../../core/analysis/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../../core/analysis/check/verdict.ts';
-import type { Cells } from '../../../core/pictures/timeline/figure.ts';
+import type { Cells } from '../../../core/pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../../core/pictures/timeline/run-view.ts';
 
 /** For each task that a worker of a pool gets, at most this many claims fail, on average. Measures all that fail. */

@@ -1,9 +1,9 @@
 import type { AnyStateMachine } from 'xstate';
 import { apiName, type Chart, type ChartGraph, type StaticChart } from '../../../core/pictures/statechart/chart.ts';
-import { columnLayout } from '../../../core/pictures/statechart/column-layout.ts';
+import { columnLayout } from '../../../core/pictures/statechart/static/column-layout.ts';
 import type { Diagram, DiagramState, PlacedDiagram } from '../../../core/pictures/statechart/diagram.ts';
-import { overviewOf } from '../../../core/pictures/statechart/flat-overview.ts';
-import { type Elk, layOutDiagram } from '../../../core/pictures/statechart/lay-out-diagram.ts';
+import { overviewOf } from '../../../core/pictures/statechart/static/flat-overview.ts';
+import { type Elk, layOutDiagram } from '../../../core/pictures/statechart/static/lay-out-diagram.ts';
 import { machineTitle, shortWords, triggerWords } from '../../../core/pictures/statechart/words.ts';
 import { fits } from '../../../core/pictures/views/machine.ts';
 import { diagramOf } from '../../../core/node/own-machine/diagram.ts';

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { ELK, ElkNode } from 'elkjs';
-import type { Elk } from '../../../core/pictures/statechart/lay-out-diagram.ts';
+import type { Elk } from '../../../core/pictures/statechart/static/lay-out-diagram.ts';
 import { hashOf, writeWhole } from '../generator/cache.ts';
 
 let elk: ELK | undefined;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ChartGraph } from '../../../core/pictures/statechart/chart.ts';
-import { chartShapes, latestChange } from '../../../core/pictures/statechart/live.ts';
+import { chartShapes, latestChange } from '../../../core/pictures/statechart/running/live.ts';
 import type { Shape } from '../../../core/pictures/shapes/shape.ts';
 import { instantAt } from '../../../core/pictures/stage/track.ts';
 import breakers from '../../../lessons/how-breakers-work/primer.ts';

@@ -10,7 +10,7 @@ import {
 } from '../../../core/pictures/statechart/chart.ts';
 import { machineWords } from '../../../core/pictures/statechart/word-table.ts';
 import { type ChartTrigger, meansSuccess, shortWords } from '../../../core/pictures/statechart/words.ts';
-import type { Tone } from '../../../core/pictures/timeline/figure.ts';
+import type { Tone } from '../../../core/pictures/timeline/timeline.ts';
 import { spaced, type StateMark } from '../../../core/pictures/words/state-words.ts';
 import { guardName } from '../../../core/kernel/guards.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { arrowKey } from '../../../core/pictures/statechart/chart.ts';
-import { grown, passesThrough } from '../../../core/pictures/statechart/labels.ts';
+import { grown, passesThrough } from '../../../core/pictures/statechart/running/labels.ts';
 import { type Box, isInside, type Shape, textWidth, touch } from '../../../core/pictures/shapes/shape.ts';
 import { machineDrawing } from '../../../core/pictures/views/machine.ts';
-import { mermaidDiagram } from '../../../core/pictures/statechart/mermaid-diagram.ts';
+import { mermaidDiagram } from '../../../core/pictures/statechart/static/mermaid-diagram.ts';
 import { staticChartOf } from './chart-of.ts';
 import { allMachines } from './charts.ts';
 import { elkIn } from './elk.ts';

@@ -45,7 +45,7 @@ export const pageChunks: Rolldown.CodeSplittingGroup[] = [
     test: moduleList([
       'core/pictures/timeline/axis.ts',
       'core/pictures/timeline/draw-spans.ts',
-      'core/pictures/timeline/figure.ts',
+      'core/pictures/timeline/timeline.ts',
       'core/pictures/shapes/looks.ts',
       'core/pictures/stage/paint/looks.ts',
       'core/pictures/stage/track.ts',

@@ -23,7 +23,7 @@ const roots: Readonly<Record<string, (id: string) => boolean>> = {
     'web/stage/painter.ts',
     'web/player/RunStage.svelte',
   ]),
-  chart: moduleList(['core/pictures/statechart/live.ts']),
+  chart: moduleList(['core/pictures/statechart/running/live.ts']),
   'open-run': moduleList([
     'lessons/kit/source/open/beat-play.ts',
     'lessons/kit/source/open/bare-beat.ts',

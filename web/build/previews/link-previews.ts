@@ -1,5 +1,5 @@
 /** What chats and social networks show for a link: the tags in a page's head, and the picture. */
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import { type Shape, wrapLines } from '../../../core/pictures/shapes/shape.ts';
 import { styleRules } from '../../../core/pictures/shapes/looks.ts';
 import { paintOf } from '../../../core/pictures/shapes/colours.ts';

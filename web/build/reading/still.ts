@@ -2,10 +2,10 @@
 import { painterOf } from '../../../core/pictures/drawings/painters.ts';
 import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
 import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
-import { codeGroups } from '../../../core/pictures/stage/paint/plan-code.ts';
+import { codeGroups } from '../../../core/pictures/stage/paint/listings/plan-code.ts';
 import { momentOf } from '../../../core/pictures/stage/paint/playback.ts';
 import { cursorShapes, stripShapes } from '../../../core/pictures/strip/draw-strip.ts';
-import { figureStrip } from '../../../core/pictures/strip/figure-strip.ts';
+import { figureStrip } from '../../../core/pictures/strip/finished-strip.ts';
 import { planStrip } from '../../../core/pictures/strip/plan-strip.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { restingAt } from '../../../lessons/kit/source/finished/still.ts';

@@ -1,6 +1,6 @@
 <!-- The “what if” menus: for a pressed box, lane or message, or for all that may happen next. -->
 <script lang="ts">
-  import type { Lane } from '../../../core/pictures/timeline/figure.ts';
+  import type { Lane } from '../../../core/pictures/timeline/timeline.ts';
   import { lastOf } from '../../../core/pictures/stage/why.ts';
   import { processesOf } from '../../../core/pictures/stage/processes.ts';
   import type { StageBox, StageMessage } from '../../../core/pictures/stage/stage.ts';

@@ -1,6 +1,6 @@
 <!-- Two runs on one time axis, with one cursor. -->
 <script lang="ts">
-  import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+  import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
   import type { Cursor } from '../../debugger/cursor.svelte.ts';
   import CursorFigure from '../../debugger/CursorFigure.svelte';
 

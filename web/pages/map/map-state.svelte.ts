@@ -1,4 +1,4 @@
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { knobsAt, type MapPoint, onMap } from '../../../lessons/kit/map/danger-map.ts';
 import { textFragment } from '../../address/text-link.ts';

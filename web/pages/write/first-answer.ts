@@ -1,7 +1,7 @@
 import type { TextRun } from '../../../core/authoring/language/run.ts';
 import type { Untested } from '../../../core/authoring/language/judge/untested.ts';
 import type { Verdict } from '../../../core/authoring/language/judge/verdict.ts';
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import type { Diagnostic } from '../../../core/authoring/language/parse/diagnostic.ts';
 import type { Assumption } from '../../../core/authoring/language/assumptions.ts';
 import type { Control } from '../../../core/authoring/language/edit/index.ts';

@@ -1,4 +1,4 @@
-import type { Figure } from '../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
 import { timelineDrawing } from '../../../core/pictures/timeline/timeline-drawing.ts';
 import { svgFile } from '../../../core/pictures/shapes/in-page.ts';
 import { markupOf } from '../../../core/pictures/shapes/svg.ts';

@@ -1,7 +1,7 @@
 /** Reads the code of a stage's boxes, and what a moment of the run marks in it. */
 import { textWidth } from '../../../core/pictures/shapes/shape.ts';
 import { markOf } from '../../../core/pictures/stage/paint/pen.ts';
-import { codeGroupsApart, type CodeOwner } from '../../../core/pictures/stage/paint/plan-code.ts';
+import { codeGroupsApart, type CodeOwner } from '../../../core/pictures/stage/paint/listings/plan-code.ts';
 import type { CardBox, Stage } from '../../../core/pictures/stage/stage.ts';
 import { hasHappened, valueAt } from '../../../core/pictures/stage/track.ts';
 import { type ListedLine, wholeDiffOf } from '../../../core/pictures/stage/read/code/changes.ts';

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { defectsOf } from '../../../pictures/sequence/fixtures/defects.ts';
+import { defectsOf } from '../../../pictures/fixtures/sequence-defects.ts';
 import { designOf } from '../fixtures/design-of.ts';
 import { barsOf, transcriptOf } from '../fixtures/transcript.ts';
 import { designSequence } from './design-sequence.ts';

@@ -3,7 +3,7 @@ import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import type { Holding } from '../../../analysis/facts/holdings.ts';
 import { intersect } from '../../../analysis/facts/intervals.ts';
 import { type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
-import type { Band } from '../../../pictures/timeline/figure.ts';
+import type { Band } from '../../../pictures/timeline/timeline.ts';
 import type { BandOf, RunView } from '../../../pictures/timeline/run-view.ts';
 import { lockPaths, type Participant } from './participants.ts';
 import type { Setup } from './setup.ts';

@@ -20,7 +20,7 @@ import { programActor, programAddress, programSetup, resourceActor } from './ste
 import { limits } from '../parse/limits.ts';
 import { checkServiceSupport, presetOf } from './service-support.ts';
 import type { FaultSentence } from '../parse/faults.ts';
-import type { Span } from '../../../pictures/timeline/figure.ts';
+import type { Span } from '../../../pictures/timeline/timeline.ts';
 import type { LaneOf } from '../../../pictures/timeline/run-view.ts';
 import { faultIntervals, faultRecordsOf } from '../../../analysis/facts/faults.ts';
 import { effectsIn, stepsOf } from '../../../analysis/facts/steps.ts';

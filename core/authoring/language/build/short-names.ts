@@ -1,4 +1,4 @@
-import type { Lane, Span } from '../../../pictures/timeline/figure.ts';
+import type { Lane, Span } from '../../../pictures/timeline/timeline.ts';
 import { shortName } from '../../../text/short-name.ts';
 
 /** Gives the bars that name their owner a label for when the whole name doesn't fit. */

@@ -8,7 +8,7 @@ import type { NamedIncident } from '../../../incidents/explain.ts';
 import { incidentSvg } from '../../../incidents/picture.ts';
 import type { ServerHistory } from '../../../incidents/read-history.ts';
 import { counted } from '../../../text/count.ts';
-import { emptyLane, type Figure, type Lane, type Span } from '../../../pictures/timeline/figure.ts';
+import { emptyLane, type Figure, type Lane, type Span } from '../../../pictures/timeline/timeline.ts';
 import type { Cluster } from '../serve.ts';
 import { fitsPattern } from './path-pattern.ts';
 import { trialStory, type TrialStory } from './trial-story.ts';

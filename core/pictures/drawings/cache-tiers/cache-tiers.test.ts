@@ -5,7 +5,7 @@ import { storyStage } from '../../../../lessons/kit/story-stage.ts';
 import lesson from '../../../../lessons/latency-aware-cache/lesson.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { crampedTexts, pictureProblems, stageSizes } from '../../fixtures/picture-problems.ts';
-import { dataOf } from '../fixtures/data-of.ts';
+import { dataOf } from '../../fixtures/drawing-data.ts';
 import { isSkipping } from './bypass.ts';
 import { freshnessAt, isAnsweringLate } from './data.ts';
 

@@ -6,7 +6,7 @@ import lesson from '../../../../lessons/retry-storm/lesson.ts';
 import { pictureOf } from '../../stage/paint/picture.ts';
 import { planStage } from '../../stage/paint/plan.ts';
 import { instantAt, valueAt } from '../../stage/track.ts';
-import { dataOf } from '../fixtures/data-of.ts';
+import { dataOf } from '../../fixtures/drawing-data.ts';
 import { painterOf } from '../painters.ts';
 import { callsMade, loadAt } from './data.ts';
 import { layerFacts } from './words.ts';

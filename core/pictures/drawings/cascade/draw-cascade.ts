@@ -3,8 +3,8 @@ import { range } from '../../../collections/range.ts';
 import { type Box, textWidth } from '../../shapes/shape.ts';
 import type { Point } from '../../shapes/canvas.ts';
 import { drawPlate } from '../../stage/paint/draw-card.ts';
-import { courseThrough } from '../../stage/paint/draw-flights.ts';
-import { drawStrand } from '../../stage/paint/draw-wires.ts';
+import { courseThrough } from '../../stage/paint/wires/draw-flights.ts';
+import { drawStrand } from '../../stage/paint/wires/draw-wires.ts';
 import { wasteTone } from '../../stage/paint/parts/work.ts';
 import { roomsOf } from '../../stage/paint/rooms.ts';
 import {

@@ -3,7 +3,7 @@ import { runOf } from '../../../../lessons/kit/fixtures/means.ts';
 import { storyStage } from '../../../../lessons/kit/story-stage.ts';
 import lesson from '../../../../lessons/timing-not-load/lesson.ts';
 import { planStage } from '../../stage/paint/plan.ts';
-import { dataOf } from '../fixtures/data-of.ts';
+import { dataOf } from '../../fixtures/drawing-data.ts';
 import painter from './paint.ts';
 import { phasesAt, tallyOf } from './words.ts';
 

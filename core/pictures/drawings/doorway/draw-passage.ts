@@ -1,7 +1,7 @@
 /** The ways through and around a doorway, and the messages on them. */
 import type { Point } from '../../shapes/canvas.ts';
-import { courseThrough, drawDot } from '../../stage/paint/draw-flights.ts';
-import { drawStrand } from '../../stage/paint/draw-wires.ts';
+import { courseThrough, drawDot } from '../../stage/paint/wires/draw-flights.ts';
+import { drawStrand } from '../../stage/paint/wires/draw-wires.ts';
 import { arrowhead, baseline, centreOf, frameOf, middleOf, type Scene, writeFitting } from '../../stage/paint/scene.ts';
 import { screenMsOf } from '../../stage/screen-clock.ts';
 import type { StageFlight } from '../../stage/stage.ts';

@@ -1,5 +1,5 @@
 import { drawCards } from '../../stage/paint/draw-boxes.ts';
-import { drawMessages } from '../../stage/paint/draw-messages.ts';
+import { drawMessages } from '../../stage/paint/wires/draw-messages.ts';
 import { boxesOfKind, type StoryDrawing } from '../../stage/paint/scene.ts';
 import type { Stage } from '../../stage/stage.ts';
 import { doorwayId, type StageDoorway } from './data.ts';

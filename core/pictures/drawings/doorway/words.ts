@@ -1,5 +1,5 @@
 /** What a doorway's picture and its description both say. Where there are several wordings, the longest comes first. */
-import type { Tone } from '../../timeline/figure.ts';
+import type { Tone } from '../../timeline/timeline.ts';
 import { type Instant, valueAt } from '../../stage/track.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { DoorwayLimit, PermitHolder, StageDoorway, VisitPhase } from './data.ts';

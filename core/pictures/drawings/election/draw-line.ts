@@ -3,7 +3,7 @@ import type { Box } from '../../shapes/shape.ts';
 import type { Point } from '../../shapes/canvas.ts';
 import { stack } from '../../stage/paint/divide.ts';
 import { drawCrown } from '../../stage/paint/draw-lock.ts';
-import { drawBreak } from '../../stage/paint/draw-wires.ts';
+import { drawBreak } from '../../stage/paint/wires/draw-wires.ts';
 import { markOf } from '../../stage/paint/pen.ts';
 import {
   arrowhead,

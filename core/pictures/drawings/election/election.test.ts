@@ -7,7 +7,7 @@ import { pictureProblems } from '../../fixtures/picture-problems.ts';
 import { describeStage } from '../../stage/paint/describe.ts';
 import type { Stage } from '../../stage/stage.ts';
 import { instantAt } from '../../stage/track.ts';
-import { dataOf } from '../fixtures/data-of.ts';
+import { dataOf } from '../../fixtures/drawing-data.ts';
 import { painterOf } from '../painters.ts';
 import { firstIn } from './data.ts';
 

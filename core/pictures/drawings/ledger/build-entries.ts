@@ -1,6 +1,6 @@
 /** What every ledger is made of. */
 import type { Transfer } from '../../../analysis/facts/messages.ts';
-import type { Tone } from '../../timeline/figure.ts';
+import type { Tone } from '../../timeline/timeline.ts';
 import { hasHappened, type Instant, instantOf, type Track } from '../../stage/track.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { formatDuration } from '../../../text/duration.ts';

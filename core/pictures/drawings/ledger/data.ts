@@ -5,7 +5,7 @@
  *   keys    store ═ servers ═ bank   customer   a row for each server that gets the same order
  *   stock   stock ═ orders ─ bank               a row for each take and undo
  */
-import type { Tone } from '../../timeline/figure.ts';
+import type { Tone } from '../../timeline/timeline.ts';
 import type { Status } from '../../stage/status.ts';
 import type { Instant, Track } from '../../stage/track.ts';
 

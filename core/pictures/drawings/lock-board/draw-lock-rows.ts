@@ -1,6 +1,6 @@
 /** A row for each lock service: its lock, the sign of life that it trusts, the two workers, and the store that it guards. */
 import type { Interval } from '../../../analysis/facts/steps.ts';
-import type { Tone } from '../../timeline/figure.ts';
+import type { Tone } from '../../timeline/timeline.ts';
 import { type Box, textWidth } from '../../shapes/shape.ts';
 import { cross, hatch, type Point } from '../../shapes/canvas.ts';
 import { drawPadlock } from '../../stage/paint/draw-lock.ts';

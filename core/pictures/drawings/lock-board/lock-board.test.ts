@@ -5,7 +5,7 @@ import type { Lesson } from '../../../../lessons/kit/lesson.ts';
 import { storyStage } from '../../../../lessons/kit/story-stage.ts';
 import lease from '../../../../lessons/lease/lesson.ts';
 import whichLock from '../../../../lessons/which-lock/lesson.ts';
-import { dataOf } from '../fixtures/data-of.ts';
+import { dataOf } from '../../fixtures/drawing-data.ts';
 import type { LockBoard } from './data.ts';
 
 function boardOf(lesson: Lesson, variant: string): LockBoard {

@@ -1,5 +1,5 @@
-import { drawFlights } from '../../stage/paint/draw-flights.ts';
-import { drawMessages } from '../../stage/paint/draw-messages.ts';
+import { drawFlights } from '../../stage/paint/wires/draw-flights.ts';
+import { drawMessages } from '../../stage/paint/wires/draw-messages.ts';
 import type { StoryDrawing } from '../../stage/paint/scene.ts';
 import type { Stage } from '../../stage/stage.ts';
 import { valueAt } from '../../stage/track.ts';

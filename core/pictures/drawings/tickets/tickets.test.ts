@@ -13,7 +13,7 @@ import { planStage } from '../../stage/paint/plan.ts';
 import { boxesOfKind } from '../../stage/paint/scene.ts';
 import { instantAt, valueAt } from '../../stage/track.ts';
 import type { Knobs } from '../../../trace/record.ts';
-import { dataOf } from '../fixtures/data-of.ts';
+import { dataOf } from '../../fixtures/drawing-data.ts';
 import painter from './paint.ts';
 
 const size = { width: 680, height: 384 };

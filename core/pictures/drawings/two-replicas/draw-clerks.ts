@@ -1,4 +1,4 @@
-import type { Tone } from '../../timeline/figure.ts';
+import type { Tone } from '../../timeline/timeline.ts';
 import { px, textWidth } from '../../shapes/shape.ts';
 import type { Point } from '../../shapes/canvas.ts';
 import { seconds } from '../../stage/paint/pen.ts';

@@ -3,8 +3,8 @@ import { drawCard } from './draw-card.ts';
 import { drawCrowd } from './draw-crowd.ts';
 import { drawLock } from './draw-lock.ts';
 import { drawPanel } from './draw-panel.ts';
-import { drawWire } from './draw-wires.ts';
-import { drawZooKeeper } from './draw-zookeeper.ts';
+import { drawWire } from './wires/draw-wires.ts';
+import { drawZooKeeper } from './zookeeper/draw-zookeeper.ts';
 import { boxesOfKind, type DrawBoxes, type Scene } from './scene.ts';
 
 export function drawPlainBoxes(scene: Scene, drawBoxes: DrawBoxes): void {

@@ -3,7 +3,7 @@ import type { Box } from '../../shapes/shape.ts';
 import type { Point } from '../../shapes/canvas.ts';
 import { countRetrying } from './call-words.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
-import { drawHerd, drawHerdTally, goldenAngle, seatsOfHerd } from './draw-herd.ts';
+import { drawHerd, drawHerdTally, goldenAngle, seatsOfHerd } from './zookeeper/draw-herd.ts';
 import { shareLeft, tryAt } from './parts/tries.ts';
 import { drawCaption } from './draw-caption.ts';
 import { winding } from './dot-grids.ts';

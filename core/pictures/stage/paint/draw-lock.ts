@@ -1,5 +1,5 @@
 /** The lock as one thing that moves to its holder, its ghosts, and the line that waits for it. */
-import type { Tone } from '../../timeline/figure.ts';
+import type { Tone } from '../../timeline/timeline.ts';
 import { type Box, px } from '../../shapes/shape.ts';
 import type { Point, TextAnchor } from '../../shapes/canvas.ts';
 import { markOf, mix } from './pen.ts';

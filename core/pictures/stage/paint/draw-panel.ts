@@ -3,7 +3,7 @@ import { type Box, textWidth } from '../../shapes/shape.ts';
 import { rect } from '../../shapes/canvas.ts';
 import { divide, stack } from './divide.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
-import { blameNow, codeWidthOf, drawCode, drawHighlight } from './draw-listing.ts';
+import { blameNow, codeWidthOf, drawCode, drawHighlight } from './listings/draw-listing.ts';
 import { drawPart, partWeight } from './parts/table.ts';
 import { isStanding } from './parts/value.ts';
 import { isInline } from './plan-rows.ts';
@@ -11,7 +11,7 @@ import { roomsOf } from './rooms.ts';
 import { baseline, centreOf, drawStatus, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CodeLine, PanelBox, StageListing, StagePart, Status } from '../stage.ts';
 import { type Instant, valueAt } from '../track.ts';
-import { linesAround, shownLineCount } from './code-excerpt.ts';
+import { linesAround, shownLineCount } from './listings/code-excerpt.ts';
 
 /** A part with less room than this for each unit of its weight is left out. */
 const leastUnit = 22;

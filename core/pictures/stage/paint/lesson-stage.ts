@@ -4,7 +4,7 @@ import { drawLegend, legendOf } from '../../shapes/legend.ts';
 import { pinned } from '../../shapes/shape.ts';
 import { describeStage } from './describe.ts';
 import { cardInFocus, codePicture, pictureOf } from './picture.ts';
-import { codeGroupsApart, planCode } from './plan-code.ts';
+import { codeGroupsApart, planCode } from './listings/plan-code.ts';
 import { planStage, type StageSize } from './plan.ts';
 import { momentOf, type StagePosition } from './playback.ts';
 import type { DrawingPainter } from './scene.ts';

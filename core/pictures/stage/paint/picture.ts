@@ -1,8 +1,8 @@
 import type { Shape } from '../../shapes/shape.ts';
 import { drawPlainBoxes } from './draw-boxes.ts';
-import { drawListings } from './draw-code.ts';
-import { drawFlights } from './draw-flights.ts';
-import { drawMessages } from './draw-messages.ts';
+import { drawListings } from './listings/draw-code.ts';
+import { drawFlights } from './wires/draw-flights.ts';
+import { drawMessages } from './wires/draw-messages.ts';
 import { Pen } from './pen.ts';
 import { type LivePosition, momentOf, type StagePosition } from './playback.ts';
 import { type DrawBoxes, inset, type Scene, type StagePlan } from './scene.ts';

@@ -8,7 +8,7 @@ import { phoneWidth } from './phone.ts';
 import { partsInBox } from './plan-across.ts';
 import { type Sizes, tight, zookeeperRows } from './sizes.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from '../stage.ts';
-import { shownLineCount } from './code-excerpt.ts';
+import { shownLineCount } from './listings/code-excerpt.ts';
 
 /** The length of a wire between two rows. A `fair` one has room for a message and its answer. */
 export const wireLengths = { shortest: 22, fair: 44, longest: 104 };

@@ -3,7 +3,7 @@ import type { Box } from '../../shapes/shape.ts';
 import { drawingOf } from './drawings.ts';
 import { phoneWidth } from './phone.ts';
 import { columnsOf, framesAcross, suitsAcross } from './plan-across.ts';
-import { codeGroups, codeWidth, planCode, type CodeOwner, reservedForCode } from './plan-code.ts';
+import { codeGroups, codeWidth, planCode, type CodeOwner, reservedForCode } from './listings/plan-code.ts';
 import { framesInTiers, grownRows, growthOf, rowHeights, tiersHeight, wireLengths } from './plan-rows.ts';
 import type { DrawingPainter, StagePlan, StoryDrawing } from './scene.ts';
 import { roomy, type Sizes, type StageSize, tight } from './sizes.ts';

@@ -1,10 +1,10 @@
 import { shortName } from '../../../text/short-name.ts';
 import type { Axis } from '../../timeline/axis.ts';
-import type { Tone } from '../../timeline/figure.ts';
+import type { Tone } from '../../timeline/timeline.ts';
 import { type Box, px, textWidth } from '../../shapes/shape.ts';
 import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../../shapes/canvas.ts';
 import type { Pen } from './pen.ts';
-import type { PlannedListing } from './plan-code.ts';
+import type { PlannedListing } from './listings/plan-code.ts';
 import type { StageMoment } from './playback.ts';
 import type { Sizes, StageSize } from './sizes.ts';
 import type { Lifetime, Stage, StageBox, StageMessage, StageWire, Status, ZooKeeperBox } from '../stage.ts';

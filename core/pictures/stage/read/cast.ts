@@ -1,6 +1,6 @@
 import type { Harm } from '../../../analysis/check/harm.ts';
 import type { Step } from '../../../analysis/facts/steps.ts';
-import type { Span } from '../../timeline/figure.ts';
+import type { Span } from '../../timeline/timeline.ts';
 import type { Words } from '../../words/state-words.ts';
 import type { Tier } from '../stage.ts';
 import type { Instant, Track } from '../track.ts';

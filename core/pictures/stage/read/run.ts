@@ -1,5 +1,5 @@
 import type { Harm } from '../../../analysis/check/harm.ts';
-import type { Figure } from '../../timeline/figure.ts';
+import type { Figure } from '../../timeline/timeline.ts';
 import type { RunView } from '../../timeline/run-view.ts';
 import type { Actors } from '../../../kernel/actor.ts';
 import type { StoryScene } from './cast.ts';

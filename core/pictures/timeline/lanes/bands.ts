@@ -1,4 +1,4 @@
-import type { Band } from '../figure.ts';
+import type { Band } from '../timeline.ts';
 import { breakerOf, periodsIn } from '../../../analysis/facts/breaker.ts';
 import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import { intersect, joinIntervals } from '../../../analysis/facts/intervals.ts';

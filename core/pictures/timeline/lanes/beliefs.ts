@@ -1,4 +1,4 @@
-import type { Tone, Wedge } from '../figure.ts';
+import type { Tone, Wedge } from '../timeline.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
 import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import { holdingsOf, type Holding } from '../../../analysis/facts/holdings.ts';

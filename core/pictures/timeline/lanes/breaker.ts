@@ -1,5 +1,5 @@
 import type { TraceHeader } from '../../../trace/record.ts';
-import type { Arrow, Lane, Span } from '../figure.ts';
+import type { Arrow, Lane, Span } from '../timeline.ts';
 import type { LaneOf } from '../run-view.ts';
 import { service } from './calls.ts';
 import { during, inTurn, isIn, type Look } from '../spans.ts';

@@ -4,7 +4,7 @@ import type { LaneOf, RunView } from '../run-view.ts';
 import { requestsIn } from '../../../analysis/facts/calls.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { markOf } from './states.ts';
-import type { Lane } from '../figure.ts';
+import type { Lane } from '../timeline.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { type LookChange, ground, inTurn } from '../spans.ts';
 import { counted } from '../../../text/count.ts';

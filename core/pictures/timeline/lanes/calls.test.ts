@@ -5,7 +5,7 @@ import { arrivalsMachine } from '../../../machines/workload/arrivals.ts';
 import { workerQueueMachine } from '../../../machines/tasks/worker-queue.ts';
 import { traceVersion } from '../../../trace/record.ts';
 import { byHand } from '../../fixtures/by-hand.ts';
-import { figureOf } from '../figure-of.ts';
+import { figureOf } from '../timeline-of.ts';
 import { queue, queueLength, callers } from './callers.ts';
 import { calls, service } from './calls.ts';
 import { harms } from './bands.ts';

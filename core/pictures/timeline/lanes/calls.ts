@@ -1,4 +1,4 @@
-import type { Mark, Span } from '../figure.ts';
+import type { Mark, Span } from '../timeline.ts';
 import { errorIn, requestsIn, isAnswered, isSuccess } from '../../../analysis/facts/calls.ts';
 import { stepsOf, type Step } from '../../../analysis/facts/steps.ts';
 import type { LaneOf, RunView } from '../run-view.ts';

@@ -3,7 +3,7 @@ import { numberOf } from '../../../trace/fields.ts';
 import { leasesOf } from '../../../analysis/facts/holdings.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { fencingNumbersOf } from '../../../analysis/facts/fencing-numbers.ts';
-import type { Arrow, Span, Wedge } from '../figure.ts';
+import type { Arrow, Span, Wedge } from '../timeline.ts';
 import { arrowsOf } from './messages.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
 import { heldBy } from './lock.ts';

@@ -3,7 +3,7 @@ import { type Holding, holdingsOf } from '../../../analysis/facts/holdings.ts';
 import { fencingNumbersOf } from '../../../analysis/facts/fencing-numbers.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
-import type { Span, Wedge } from '../figure.ts';
+import type { Span, Wedge } from '../timeline.ts';
 import { during, ground, type Look } from '../spans.ts';
 import { fieldOf, textOf } from '../../../trace/fields.ts';
 import { isObserved } from '../../../analysis/facts/observed.ts';

@@ -2,7 +2,7 @@ import type { RecordOf } from '../../../trace/record.ts';
 import type { RequestInterval } from '../../../analysis/facts/calls.ts';
 import { oncePerTrace, recordsOfKind, type Step } from '../../../analysis/facts/steps.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
-import type { Arrow } from '../figure.ts';
+import type { Arrow } from '../timeline.ts';
 import type { RunView } from '../run-view.ts';
 
 /** A message, and the step that it caused. */

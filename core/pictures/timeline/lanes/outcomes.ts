@@ -4,7 +4,7 @@ import { isAnswered, requestsIn } from '../../../analysis/facts/calls.ts';
 import { joinIntervals } from '../../../analysis/facts/intervals.ts';
 import { type CallOutcome, callOutcomes, throttlesOf } from '../../../analysis/facts/overload.ts';
 import { type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
-import type { Span } from '../figure.ts';
+import type { Span } from '../timeline.ts';
 import type { LaneOf } from '../run-view.ts';
 import { during, ground, inTurn, isIn, type Look, type LookChange } from '../spans.ts';
 import { formatCount } from '../../../text/count.ts';

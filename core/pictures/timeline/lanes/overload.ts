@@ -2,7 +2,7 @@ import { requestsIn } from '../../../analysis/facts/calls.ts';
 import { callOfTry, callOutcomes, throttlesOf, type CallOutcome } from '../../../analysis/facts/overload.ts';
 import { joinIntervals } from '../../../analysis/facts/intervals.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { Mark, Span } from '../figure.ts';
+import type { Mark, Span } from '../timeline.ts';
 import type { LaneOf } from '../run-view.ts';
 import { during, ground, inTurn } from '../spans.ts';
 import { counted } from '../../../text/count.ts';

@@ -6,7 +6,7 @@ import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { type LookChange, ground, inTurn, blank } from '../spans.ts';
 import { stopsAt, markOf } from './states.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
-import type { Arrow, Mark, Span } from '../figure.ts';
+import type { Arrow, Mark, Span } from '../timeline.ts';
 import { arrowsOf, type Message } from './messages.ts';
 
 /**

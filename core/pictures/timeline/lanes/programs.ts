@@ -7,7 +7,7 @@ import type { Holding } from '../../../analysis/facts/holdings.ts';
 import { noticeableMs } from '../../../analysis/facts/overlaps.ts';
 import { actsOf } from '../../../analysis/facts/programs.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
-import type { Arrow, Mark, Span } from '../figure.ts';
+import type { Arrow, Mark, Span } from '../timeline.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
 import { blank, during, ground } from '../spans.ts';
 import { excerpt } from '../../../text/excerpt.ts';

@@ -3,7 +3,7 @@ import { outage } from './bands.ts';
 import { expect, test } from 'vitest';
 import { clientPresets } from '../../../machines/session/behaviour.ts';
 import { cutOff } from '../../../simulator/scenario/faults.ts';
-import { figureOf } from '../figure-of.ts';
+import { figureOf } from '../timeline-of.ts';
 import { serviceRun } from '../../../../lessons/kit/fixtures/service-run.ts';
 import { connection, session } from './session.ts';
 

@@ -1,4 +1,4 @@
-import type { Lane, Arrow } from '../figure.ts';
+import type { Lane, Arrow } from '../timeline.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
 import { listingsOf } from '../../../analysis/facts/holdings.ts';
 import { effectsIn, stepsOf } from '../../../analysis/facts/steps.ts';

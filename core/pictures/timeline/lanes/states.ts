@@ -1,5 +1,5 @@
 import { type StateMark, wordsFor } from '../../words/state-words.ts';
-import type { Mark, Span } from '../figure.ts';
+import type { Mark, Span } from '../timeline.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
 import { callsTo } from '../../../analysis/facts/calls.ts';
 import { type Step, stepsOf } from '../../../analysis/facts/steps.ts';

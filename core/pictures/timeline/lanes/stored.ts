@@ -3,7 +3,7 @@ import { sentMs } from '../../../analysis/facts/steps.ts';
 import { isLate, writesOf, type ResourceWrite, checksTokens } from '../../../analysis/facts/writes.ts';
 import { fencingNumbersOf } from '../../../analysis/facts/fencing-numbers.ts';
 import { textOf } from '../../../trace/fields.ts';
-import type { Arrow, Span } from '../figure.ts';
+import type { Arrow, Span } from '../timeline.ts';
 import { arrowsOf } from './messages.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
 import { ground, inTurn, type LookChange, blank } from '../spans.ts';

@@ -1,5 +1,5 @@
 import { effectsIn, stepsOf } from '../../../analysis/facts/steps.ts';
-import type { Lane } from '../figure.ts';
+import type { Lane } from '../timeline.ts';
 import type { LaneOf } from '../run-view.ts';
 
 /** Increments closer together than this fraction of the elapsed time are drawn as one. */

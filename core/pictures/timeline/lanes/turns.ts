@@ -1,4 +1,4 @@
-import type { Mark, Span } from '../figure.ts';
+import type { Mark, Span } from '../timeline.ts';
 import type { LaneRead } from '../run-view.ts';
 
 export interface CallerTurn {

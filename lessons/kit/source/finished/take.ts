@@ -1,5 +1,5 @@
 /** A take is a beat's script applied to the run that the reader has picked. */
-import type { Figure } from '../../../../core/pictures/timeline/figure.ts';
+import type { Figure } from '../../../../core/pictures/timeline/timeline.ts';
 import { withLanes } from '../../../../core/pictures/timeline/with-lanes.ts';
 import type { Stage } from '../../../../core/pictures/stage/stage.ts';
 import { capitalize } from '../../../../core/text/sentence.ts';

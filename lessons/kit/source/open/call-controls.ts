@@ -1,7 +1,7 @@
 /** The knobs and controls of the primers in which users call a service. */
 
 import { healths } from '../../../../core/simulator/cast/visible-calls.ts';
-import type { Tone } from '../../../../core/pictures/timeline/figure.ts';
+import type { Tone } from '../../../../core/pictures/timeline/timeline.ts';
 import { choice, count } from '../../knobs.ts';
 import type { BeatControl } from './controls.ts';
 

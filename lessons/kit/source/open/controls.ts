@@ -1,4 +1,4 @@
-import type { Tone } from '../../../../core/pictures/timeline/figure.ts';
+import type { Tone } from '../../../../core/pictures/timeline/timeline.ts';
 import {
   isSameFault,
   matchHeals,

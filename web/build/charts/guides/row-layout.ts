@@ -7,7 +7,7 @@ import {
   sizeOfText,
   startDot,
   wrapTexts,
-} from '../../../../core/pictures/statechart/diagram-text.ts';
+} from '../../../../core/pictures/statechart/static/diagram-text.ts';
 import type { Box } from '../../../../core/pictures/shapes/shape.ts';
 import type { Point } from '../../../../core/pictures/shapes/canvas.ts';
 import type { Guide, GuideArrow } from './guide.ts';

@@ -1,5 +1,5 @@
 /** A single call that is retried: how long each wait is, and how much of it comes after the service is back. */
-import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/figure.ts';
+import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/timeline.ts';
 import { cutAt } from '../../../../pictures/timeline/spans.ts';
 import { formatRoughDuration } from '../../../../text/duration.ts';
 

@@ -1,4 +1,4 @@
-import type { Figure, Lane } from '../../../../pictures/timeline/figure.ts';
+import type { Figure, Lane } from '../../../../pictures/timeline/timeline.ts';
 
 export function withPlainBreaker(lane: Lane, figure: Figure): Lane {
   return lane.id === 'breaker' ? withOpenings(withTrials(inOneColour(lane, figure))) : lane;

@@ -1,5 +1,5 @@
 /** In a chain of callers, a layer that handles a few calls at once gets a lane for each, in place of a stack of unlabelled rows. */
-import type { Lane, Span } from '../../../../pictures/timeline/figure.ts';
+import type { Lane, Span } from '../../../../pictures/timeline/timeline.ts';
 import { during } from '../../../../pictures/timeline/spans.ts';
 
 const mostLanes = 4;

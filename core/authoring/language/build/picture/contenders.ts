@@ -1,5 +1,5 @@
 /** The bars of those who compete for a lock, for the lead or for an entry. */
-import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/figure.ts';
+import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { ground } from '../../../../pictures/timeline/spans.ts';
 import type { Setup } from '../setup.ts';

@@ -1,5 +1,5 @@
 /** Changes to a text's figure that only the picture needs. The stage is built from the lanes as they were. */
-import type { Band, Figure, Lane } from '../../../../pictures/timeline/figure.ts';
+import type { Band, Figure, Lane } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import type { Script } from '../../parse/script.ts';
 import { participantsOf } from '../participants.ts';

@@ -1,5 +1,5 @@
 /** The numbers of a text that stand under the names of its figure, so that the picture needs no caption. */
-import type { Lane } from '../../../../pictures/timeline/figure.ts';
+import type { Lane } from '../../../../pictures/timeline/timeline.ts';
 import { counted } from '../../../../text/count.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import type { Action } from '../../parse/actions.ts';

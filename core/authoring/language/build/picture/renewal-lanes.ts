@@ -1,6 +1,6 @@
 /** A lock with a TTL expires when its renewals stop arriving, and not before. They get a lane if some are missed, or if they go on while the work hangs. */
 import { hangOf } from '../../../../analysis/facts/sessions.ts';
-import { type Arrow, emptyLane, type Lane, type Mark, type Span } from '../../../../pictures/timeline/figure.ts';
+import { type Arrow, emptyLane, type Lane, type Mark, type Span } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { blank, ground, inTurn, laneUntil } from '../../../../pictures/timeline/spans.ts';
 import { arrowsOf } from '../../../../pictures/timeline/lanes/messages.ts';

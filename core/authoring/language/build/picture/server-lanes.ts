@@ -3,7 +3,7 @@ import { type CutOffServer, cutOffServersOf } from '../../../../analysis/facts/c
 import { strandedClients } from '../../../../pictures/words/stranded-clients.ts';
 import { faultIntervals } from '../../../../analysis/facts/faults.ts';
 import { recordsOfKind } from '../../../../analysis/facts/steps.ts';
-import { emptyLane, type Lane, type LaneFault, type Span } from '../../../../pictures/timeline/figure.ts';
+import { emptyLane, type Lane, type LaneFault, type Span } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { during, ground, inTurn, laneUntil } from '../../../../pictures/timeline/spans.ts';
 

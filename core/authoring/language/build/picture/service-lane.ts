@@ -1,4 +1,4 @@
-import type { Lane } from '../../../../pictures/timeline/figure.ts';
+import type { Lane } from '../../../../pictures/timeline/timeline.ts';
 
 /** A service whose health never changes needs only the lane of its load. */
 export function withOneServiceLane(lanes: readonly Lane[]): Lane[] {

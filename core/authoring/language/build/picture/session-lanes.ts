@@ -2,7 +2,7 @@
 import { strandedOn } from '../../../../analysis/facts/cut-off-servers.ts';
 import { sessionHistoryOf } from '../../../../analysis/facts/session-history.ts';
 import { sessionsOf } from '../../../../analysis/facts/sessions.ts';
-import { emptyLane, type Lane } from '../../../../pictures/timeline/figure.ts';
+import { emptyLane, type Lane } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { blank, ground, inTurn, laneUntil, type LookChange } from '../../../../pictures/timeline/spans.ts';
 import { seenByServer, worthShowing } from '../../../../pictures/timeline/lanes/lock.ts';

@@ -1,6 +1,6 @@
 /** The lane of the store that a text's clients write, and the arrows of their writes. */
 import { writesOf } from '../../../../analysis/facts/writes.ts';
-import type { Arrow, Figure, Lane } from '../../../../pictures/timeline/figure.ts';
+import type { Arrow, Figure, Lane } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { during, ground, inTurn, isIn, laneUntil } from '../../../../pictures/timeline/spans.ts';
 import { findInAny, type Participants } from '../participants.ts';

@@ -1,6 +1,6 @@
 /** A call and its timers at an instant. All times count from the start of the call. */
 
-import type { Tone } from '../../../timeline/figure.ts';
+import type { Tone } from '../../../timeline/timeline.ts';
 import { seconds } from '../pen.ts';
 import type { PartOf, TimedCall } from '../../stage.ts';
 import { type Instant, valueAt } from '../../track.ts';

@@ -1,7 +1,7 @@
 /** Timeouts and backoffs, as dials that drain: blue while a call is out, and amber during a sleep. */
 
 import { formatDuration } from '../../../../text/duration.ts';
-import type { Tone } from '../../../timeline/figure.ts';
+import type { Tone } from '../../../timeline/timeline.ts';
 import type { Box } from '../../../shapes/shape.ts';
 import type { Point } from '../../../shapes/canvas.ts';
 import { winding } from '../dot-grids.ts';

@@ -1,6 +1,6 @@
 /** Workers, threads, and the queues that lead to them. A call is a blue dot, and hollow once nobody waits for it. */
 
-import type { Tone } from '../../../timeline/figure.ts';
+import type { Tone } from '../../../timeline/timeline.ts';
 import type { Box } from '../../../shapes/shape.ts';
 import type { Point } from '../../../shapes/canvas.ts';
 import { queueWords } from '../call-words.ts';

@@ -11,7 +11,7 @@ import { withHarms } from './harmed.ts';
 import { isUnder, turnsOf } from './line.ts';
 import { believing, longestShort, machineStatusOf, stateOf } from './states.ts';
 import { holderAfter } from './stores.ts';
-import type { ZnodeLife } from './tree.ts';
+import type { ZnodeLife } from './ensemble/tree.ts';
 
 /** By machine, what it believes while it holds. The first that a process has speaks for it. */
 export const beliefWords: Readonly<Record<string, string>> = {

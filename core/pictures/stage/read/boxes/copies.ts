@@ -11,7 +11,7 @@ import type { Cast, Member } from '../cast.ts';
 import { derived, latest, openEntries, put, trackOf } from '../open-tracks.ts';
 import { judged, toneAt, withHarms } from './harmed.ts';
 import { believing } from './states.ts';
-import { zxidOf } from './tree.ts';
+import { zxidOf } from './ensemble/tree.ts';
 
 export interface Copy {
   path: string | undefined;

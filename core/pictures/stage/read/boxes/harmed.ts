@@ -2,7 +2,7 @@
 
 import { type Harm, involving } from '../../../../analysis/check/harm.ts';
 import { bisect } from '../../../../collections/bisect.ts';
-import type { Tone } from '../../../timeline/figure.ts';
+import type { Tone } from '../../../timeline/timeline.ts';
 import type { StagePart, Status } from '../../stage.ts';
 import type { Instant, Track } from '../../track.ts';
 import type { Feed, Stream } from '../../../../trace/feed.ts';

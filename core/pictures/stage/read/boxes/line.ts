@@ -7,7 +7,7 @@ import { participantOf } from '../../../../trace/participant-of.ts';
 import { parentOf } from '../../../../zk/paths.ts';
 import type { Cast } from '../cast.ts';
 import { Channel, oncePerFeed } from '../open-tracks.ts';
-import { treeOf, type ZnodeLife } from './tree.ts';
+import { treeOf, type ZnodeLife } from './ensemble/tree.ts';
 
 export function isUnder(path: string, ancestor: string): boolean {
   return path === ancestor || path.startsWith(`${ancestor}/`);

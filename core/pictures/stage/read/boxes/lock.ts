@@ -9,7 +9,7 @@ import { derived, latest, trackOf } from '../open-tracks.ts';
 import { isUnder, turnsOf, usesSemaphore } from './line.ts';
 import { leaseMachines } from './states.ts';
 import { holderAfter, tokenNumbersOf } from './stores.ts';
-import { treeOf, type ZnodeLife } from './tree.ts';
+import { treeOf, type ZnodeLife } from './ensemble/tree.ts';
 
 const lockMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', ...leaseMachines];
 

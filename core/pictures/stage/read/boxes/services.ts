@@ -2,7 +2,7 @@
 
 import { involving } from '../../../../analysis/check/harm.ts';
 import type { Step } from '../../../../analysis/facts/steps.ts';
-import type { Tone } from '../../../timeline/figure.ts';
+import type { Tone } from '../../../timeline/timeline.ts';
 import type { StageJob, StagePart, Status } from '../../stage.ts';
 import { type Track, valueAt } from '../../track.ts';
 import { counted } from '../../../../text/count.ts';

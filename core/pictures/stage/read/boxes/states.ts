@@ -1,6 +1,6 @@
 import { memoizeByKey } from '../../../../collections/memoize-by-key.ts';
 import type { Step } from '../../../../analysis/facts/steps.ts';
-import type { Tone } from '../../../timeline/figure.ts';
+import type { Tone } from '../../../timeline/timeline.ts';
 import { type StateMark, wordsFor } from '../../../words/state-words.ts';
 import { processesOf } from '../../processes.ts';
 import type { Status } from '../../stage.ts';

@@ -19,7 +19,7 @@ import type { WriterInput } from '../../../../machines/znode/writer.ts';
 import { numberOf, textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { Typed } from '../../../../trace/record.ts';
-import { zxidOf } from '../boxes/tree.ts';
+import { zxidOf } from '../boxes/ensemble/tree.ts';
 import { changesOf, Channel, latest } from '../open-tracks.ts';
 import {
   addressOf,

@@ -9,7 +9,7 @@ import type { Feed, Stream } from '../../../../trace/feed.ts';
 import { textOf } from '../../../../trace/fields.ts';
 import { machineOf, participantOf } from '../../../../trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../../../trace/record.ts';
-import { recordedChanges } from '../boxes/tree.ts';
+import { recordedChanges } from '../boxes/ensemble/tree.ts';
 import type { Cast, Hindsight, TreeEvent } from '../cast.ts';
 import { Channel, picked, trackOf } from '../open-tracks.ts';
 import { boxFinder, type BoxRole, outputs, rolesOf } from '../roles.ts';

@@ -13,7 +13,7 @@ import { fromBase64 } from '../../../../zk/base64.ts';
 import { noSession } from '../../../../zk/messages.ts';
 import { joinPath, parentOf } from '../../../../zk/paths.ts';
 import { decodeUtf8Loosely } from '../../../../zk/utf8.ts';
-import { applyRecord } from '../boxes/sessions.ts';
+import { applyRecord } from '../boxes/ensemble/sessions.ts';
 import type { TreeEvent, WatchEvent } from '../cast.ts';
 
 export function provenChanges(trace: Trace): TreeEvent[] {

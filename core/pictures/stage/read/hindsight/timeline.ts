@@ -4,7 +4,7 @@ import { type Harm, involving } from '../../../../analysis/check/harm.ts';
 import { bisect } from '../../../../collections/bisect.ts';
 import type { Step } from '../../../../analysis/facts/steps.ts';
 import { writesOf } from '../../../../analysis/facts/writes.ts';
-import type { Lane, Span, Tone } from '../../../timeline/figure.ts';
+import type { Lane, Span, Tone } from '../../../timeline/timeline.ts';
 import { type Instant, setValue, type Track } from '../../track.ts';
 import type { Run } from '../run.ts';
 

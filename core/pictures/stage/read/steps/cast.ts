@@ -5,7 +5,7 @@ import type { StageBox } from '../../stage.ts';
 import { isServer } from '../../../../simulator/scenario/faults.ts';
 import type { Naming } from '../../../../text/names.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
-import { type BankWords, bankWordsOf } from '../boxes/bank.ts';
+import { type BankWords, bankWordsOf } from '../boxes/panels/bank.ts';
 import { usesSemaphore } from '../boxes/line.ts';
 import { leaseMachines } from '../boxes/states.ts';
 import type { Run } from '../run.ts';

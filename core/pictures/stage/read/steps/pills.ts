@@ -2,7 +2,7 @@
 import { isAct } from '../../../../analysis/check/harm.ts';
 import { errorIn } from '../../../../analysis/facts/calls.ts';
 import type { Transfer } from '../../../../analysis/facts/messages.ts';
-import type { Tone } from '../../../timeline/figure.ts';
+import type { Tone } from '../../../timeline/timeline.ts';
 import type { StageBox, StageMessage } from '../../stage.ts';
 import { instantOf } from '../../track.ts';
 import { formatCount } from '../../../../text/count.ts';

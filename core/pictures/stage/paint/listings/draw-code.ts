@@ -1,0 +1,172 @@
+/** The code under the system. Each listing is drawn once, with the marks of those who run it at their lines. */
+import { type Box, textWidth } from '../../../shapes/shape.ts';
+import { blameNow, codeWidthOf, drawBlameNote, drawCode, drawHighlight } from './draw-listing.ts';
+import { markOf } from '../pen.ts';
+import {
+  type CodeOwner,
+  codeWidth,
+  gutter,
+  hasNoteRow,
+  loosestLine,
+  type PlannedListing,
+  rowCount,
+  titleHeight,
+} from './plan-code.ts';
+import { clamp, drawMeter, drawTag, inset, type Scene, tagWidth, writeFitting } from '../scene.ts';
+import type { CardBox, CrowdBox, Status } from '../../stage.ts';
+import { hasHappened, valueAt } from '../../track.ts';
+import { linesAround } from './code-excerpt.ts';
+
+const markPitch = 18;
+
+/** A line of a listing. Its text runs from `start` to `end`. */
+interface Row extends Box {
+  index: number;
+  start: number;
+  end: number;
+}
+
+export function drawListings(scene: Scene): void {
+  const { listings } = scene.plan;
+  for (const listing of listings) {
+    const inTurn = listings.filter(({ frame }) => frame === listing.frame);
+    const open = inTurn.find(({ owners }) => owners.some(({ id }) => id === scene.openCard)) ?? inTurn[0];
+    if (listing === open) drawListing(scene, listing);
+  }
+}
+
+function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
+  const open = owners.find(({ id }) => id === scene.openCard) ?? owners[0]!;
+  // Where several make the same mistake, the first of them does the first harm.
+  const [blamed] = owners
+    .filter(({ listing }) => blameNow(listing, scene))
+    .sort((a, b) => a.listing.blame!.from.seq - b.listing.blame!.from.seq);
+  const blame = blamed?.listing.blame;
+  const culprit = owners.length > 1 ? blamed?.name : undefined;
+  const cards = owners.filter((box) => box.kind === 'card');
+  const room = drawSheet(scene, owners, open, frame);
+  const height = Math.min(loosestLine, room.height / rowCount(owners, frame.width));
+  const spare = Math.floor((frame.width - codeWidth(owners, scene.plan.sizes.code) - 30) / markPitch);
+  const start = frame.x + gutter + markPitch * clamp(spare, 0, Math.min(2, owners.length - 1));
+  const right = room.x + room.width;
+  let { y } = room;
+  for (const [index, code] of linesAround(open.listing, lineInView(scene, open, blame?.line))) {
+    const box = { ...room, y, height };
+    const isBlamed = blame?.line === index;
+    // The step that does the harm has one line to look at.
+    if (isBlamed) drawHighlight(scene, box, 'harm', true);
+    else if (!blame || !scene.step.isHarm) drawCurrent(scene, cards, index, box);
+    const row = { ...box, index, start, end: drawCode(scene, code, [start, y + height / 2], right + 2 - start, 'ink') };
+    const end = drawMarks(scene, cards, row);
+    const note = isBlamed ? blame.note : undefined;
+    const isBeside = note !== undefined && !hasNoteRow(owners, frame.width);
+    if (isBeside) drawBlameNote(scene, note, [end + 8, y + height / 2], right - end - 6, '←', culprit);
+    else if (open.kind === 'crowd') drawHeadcount(scene, open, row);
+    else if (open.kind === 'card') drawValues(scene, open, cards, { ...row, end });
+    y += height;
+    if (note === undefined || isBeside) continue;
+    const x = start + codeWidthOf(scene, /^ */.exec(code.text)![0]);
+    drawBlameNote(scene, note, [x, y + height / 2], right - x, '↑', culprit);
+    y += height;
+  }
+}
+
+/** Draws what surrounds the lines. @returns the room for them. */
+function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, frame: Box): Box {
+  scene.pen.rect('listing', inset(frame, 0.5), 10);
+  const bottom = frame.y + frame.height - 2;
+  const spare = bottom - frame.y - rowCount(owners, frame.width) * 17;
+  const top = frame.y + (spare < titleHeight ? 2 : titleHeight + Math.min(10, spare / 12));
+  const same = owners.filter(({ listing }) =>
+    listing.lines.every(({ text }, i) => text === open.listing.lines[i]!.text),
+  );
+  const { title = 'Code' } = open.listing;
+  const titles = [`${title}: ${same.map(({ name }) => name).join(', ')}`, title];
+  if (spare >= titleHeight)
+    writeFitting(scene, titles, [frame.x + 10, (frame.y + top) / 2 + 5], {
+      look: 'strong',
+      size: 13,
+      width: frame.width - 20,
+    });
+  return { ...inset(frame, 4, 0), y: top, height: bottom - top - (spare < titleHeight ? 0 : 3) };
+}
+
+/** The line that the step is about, if that isn't the box's current line. */
+function toldLine(scene: Scene, { id }: CodeOwner): number | undefined {
+  const step = scene.labelled ?? scene.step;
+  return step.focus === id && step.messages.length > 0 ? step.line : undefined;
+}
+
+/** The line at fault at the harm and at the end, and otherwise the one that the step is about or that ran last. */
+function lineInView(scene: Scene, box: CodeOwner, blamed: number | undefined): number {
+  const { step, stage, now } = scene;
+  if (box.kind !== 'card') return blamed ?? 0;
+  if (blamed !== undefined && (step.isHarm || step === stage.steps.at(-1))) return blamed;
+  const last = box.line.findLast(([atMs, seq, index]) => index >= 0 && hasHappened({ atMs, seq }, now));
+  return toldLine(scene, box) ?? last?.[2] ?? 0;
+}
+
+/** The line with a card's mark and its highlight. */
+function markedLine(scene: Scene, card: CardBox): number | undefined {
+  const { now, step, stage } = scene;
+  // In a stream of calls, it would only flicker.
+  if (stage.clock && card.line.length > 60) return undefined;
+  // In a story, which doesn't rest at every step, the mark would jump back and forth.
+  const isTold = now.atMs === scene.labelled?.atMs || (scene.rests && now.atMs === step.atMs && !stage.isStory);
+  return (isTold ? toldLine(scene, card) : undefined) ?? valueAt(card.line, now);
+}
+
+function drawCurrent(scene: Scene, cards: readonly CardBox[], index: number, row: Box): void {
+  const { now, openCard } = scene;
+  const card = cards.find(({ id }) => id === openCard);
+  if (!card) return;
+  const tone = valueAt(card.status, now)?.tone ?? 'done';
+  if (index === markedLine(scene, card)) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone);
+}
+
+/** Marks fill the gutter, and the rest follow the code. @returns where the line then ends. */
+function drawMarks(scene: Scene, cards: readonly CardBox[], row: Row): number {
+  const { pen, stage, now } = scene;
+  const inGutter = Math.floor((row.start - row.x) / markPitch);
+  let { end } = row;
+  for (const [place, { id, condition }] of cards.filter((card) => markedLine(scene, card) === row.index).entries()) {
+    if (place >= inGutter && end + markPitch > row.x + row.width) break;
+    if (place >= inGutter) end += markPitch;
+    const x = place < inGutter ? row.x + 10 + place * markPitch : end - 5;
+    pen.mark(markOf(stage, id), [x, row.y + row.height / 2], 8, valueAt(condition, now) ? 'done' : 'ink');
+  }
+  return end;
+}
+
+/** How many of a crowd are at the line, as a number and a bar. */
+function drawHeadcount(scene: Scene, { places }: CrowdBox, { x, y, width, height, index, end }: Row): void {
+  const here = places.map((place) => valueAt(place, scene.now)).filter((place) => place?.line === index);
+  if (here.length === 0) return;
+  scene.pen.text('strong ink', [x + width - 4, y + height / 2], String(here.length), scene.plan.sizes.text, 'end');
+  const bar = { x: x + width * 0.85 - 34, y: y + height / 2 - 4, width: width * 0.15, height: 8 };
+  if (bar.x > end + 4) drawMeter(scene, here[0]!.tone, bar, here.length / places.length);
+}
+
+/** Beside a line: everybody's value, as `Ana 10`. Failing that, those that clash, or else that of the open card. */
+function drawValues(scene: Scene, open: CardBox, cards: readonly CardBox[], row: Row): void {
+  const valueOf = ({ name, values }: CardBox): (Status & { named?: string })[] => {
+    const value = valueAt(values[row.index] ?? [], scene.now);
+    return value ? [{ ...value, named: cards.length > 1 ? `${name} ${value.text}` : undefined }] : [];
+  };
+  const all = cards.flatMap(valueOf);
+  const clashing = all.filter(({ isFalse }) => isFalse);
+  const fitAll = all.every(({ named = '' }) => tagWidth(named, 15) * all.length <= row.x + row.width - row.end);
+  const values = fitAll ? all : clashing.length > 0 ? clashing : valueOf(open);
+  const [y, size] = [row.y + row.height / 2, scene.plan.sizes.text];
+  let right = row.x + row.width - 2;
+  for (const [place, { named, text, short, tone, isFalse }] of values.toReversed().entries()) {
+    const room = (right - row.end - 4) / (values.length - place);
+    const shown = [named, text, short].find(
+      (own) => own && (isFalse ? tagWidth(own, size) - 4 : textWidth(own, size, true)) <= room,
+    );
+    if (shown === undefined) continue;
+    if (isFalse) drawTag(scene, shown, tone, [right, y, 'end'], size);
+    else scene.pen.text('strong ink', [right - 2, y], shown, size, 'end');
+    right -= tagWidth(shown, size) + 4;
+  }
+}
