@@ -6,7 +6,7 @@ import { needs } from '../suite/needs.ts';
 import { javaZooKeeper } from './own-zookeeper.ts';
 import { fourLetterWord } from './four-letter-word.ts';
 import { startZooKeeper } from './start-zookeeper.ts';
-import type { RunningZooKeeper } from './start-zookeeper.ts';
+import type { RunningZooKeeper } from './running-zookeeper.ts';
 
 /** What a server says of its own configuration: `dataDir=/tmp/…`. */
 async function setting({ hostPort }: RunningZooKeeper, key: string): Promise<string> {

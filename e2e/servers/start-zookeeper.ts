@@ -4,23 +4,10 @@
 import { findZooKeeper } from './find-zookeeper.ts';
 import type { ZooKeeper } from './find-zookeeper.ts';
 import { lastingPort } from './free-port.ts';
-import type { JvmOptions } from './run-jvm.ts';
+import type { RunningZooKeeper, Settings } from './running-zookeeper.ts';
 import { untilServing } from './until-serving.ts';
 import { startContainer } from './zookeeper-container.ts';
 import { startJvm } from './zookeeper-jvm.ts';
-
-export interface RunningZooKeeper {
-  hostPort: string;
-  /** As it names itself: `3.8.0`. */
-  version: string;
-  from: string;
-  /** Of the JVM, where it is ours and not in a container. */
-  pid?: number;
-  /** SIGKILL is a crash, SIGSTOP a silence. Absent for a server that is somebody else's. */
-  kill?: (signal: NodeJS.Signals) => void;
-  /** Ends it and removes its data; does nothing to a server that is somebody else's. */
-  stop: () => Promise<void>;
-}
 
 export interface Start {
   /** What `findZooKeeper` found; looked for when absent. */
@@ -29,11 +16,6 @@ export interface Start {
   tickTimeMs?: number;
   /** Further settings; of no use to a server that is running already. */
   settings?: Settings;
-}
-
-export interface Settings extends Pick<JvmOptions, 'properties' | 'optimized'> {
-  /** Lines of its zoo.cfg, such as `reconfigEnabled`; those that it does not know become properties `zookeeper.…`. */
-  config?: Readonly<Record<string, string | number | boolean>>;
 }
 
 /** @throws when there is no ZooKeeper to be had, or it does not serve: with the end of its log. */

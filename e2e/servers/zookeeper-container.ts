@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import type { ZooKeeper } from './find-zookeeper.ts';
 import { leash } from './leash.ts';
-import type { RunningZooKeeper, Settings } from './start-zookeeper.ts';
+import type { RunningZooKeeper, Settings } from './running-zookeeper.ts';
 import { untilServing } from './until-serving.ts';
 
 type Recipe = Extract<ZooKeeper, { kind: 'docker' }>;

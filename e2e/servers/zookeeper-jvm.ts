@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runJvm, type JavaRecipe } from './run-jvm.ts';
-import type { RunningZooKeeper, Settings } from './start-zookeeper.ts';
+import type { RunningZooKeeper, Settings } from './running-zookeeper.ts';
 import { untilServing } from './until-serving.ts';
 
 /**

@@ -1,7 +1,8 @@
 /** On Apache servers that require a login. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { type RunningZooKeeper, startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import type { RunningZooKeeper } from '../../../e2e/servers/running-zookeeper.ts';
+import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { type ClientOptions, clientPresets, connect, type ZooKeeper } from '../client.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';

@@ -2,7 +2,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { anyZooKeeper, startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { relay } from '../../../e2e/servers/relay.ts';
-import { startZooKeeper, type RunningZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import type { RunningZooKeeper } from '../../../e2e/servers/running-zookeeper.ts';
+import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
 

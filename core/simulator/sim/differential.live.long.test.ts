@@ -7,7 +7,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { javaZooKeeper, startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
-import { startZooKeeper, type RunningZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import type { RunningZooKeeper } from '../../../e2e/servers/running-zookeeper.ts';
+import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { sampled } from '../../../e2e/suite/sampled.ts';
 import { converse } from './fixtures/converse.ts';

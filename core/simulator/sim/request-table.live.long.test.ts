@@ -3,7 +3,8 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { startZooKeeper, type RunningZooKeeper, type Settings } from '../../../e2e/servers/start-zookeeper.ts';
+import type { RunningZooKeeper, Settings } from '../../../e2e/servers/running-zookeeper.ts';
+import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import type { Conversation } from './fixtures/conversation.ts';
 import { converse } from './fixtures/converse.ts';

@@ -4,7 +4,8 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startableZooKeeper } from '../../../../e2e/servers/own-zookeeper.ts';
-import { startZooKeeper, type RunningZooKeeper } from '../../../../e2e/servers/start-zookeeper.ts';
+import type { RunningZooKeeper } from '../../../../e2e/servers/running-zookeeper.ts';
+import { startZooKeeper } from '../../../../e2e/servers/start-zookeeper.ts';
 import { describeArms } from '../../../../e2e/suite/describe-arms.ts';
 import { needs } from '../../../../e2e/suite/needs.ts';
 import { noPassword, noSession, type Request, type MultiOp } from '../../../zk/messages.ts';
