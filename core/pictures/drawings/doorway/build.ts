@@ -8,7 +8,7 @@ import { znodesOf } from '../../../analysis/facts/znodes.ts';
 import { boxesOfKind } from '../../stage/paint/scene.ts';
 import type { Stage, StageFlight, Status } from '../../stage/stage.ts';
 import { indexAt, setValue, type Track } from '../../stage/track.ts';
-import { emits } from '../../stage/read/code/listing.ts';
+import { emits } from '../../stage/read/actors.ts';
 import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
 import { beforeStart, latest } from '../../stage/read/open-tracks.ts';
 import type { Run } from '../../stage/read/run.ts';

@@ -12,7 +12,7 @@ import type { ScreenClock } from '../../stage/screen-clock.ts';
 import type { Stage, StageBox, StageSession, Status, Tier } from '../../stage/stage.ts';
 import { setValue, type Track } from '../../stage/track.ts';
 import { writtenValue } from '../../stage/read/boxes/stores.ts';
-import { addressesOf, inputOf } from '../../stage/read/code/listing.ts';
+import { addressesOf, inputOf } from '../../stage/read/actors.ts';
 import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
 import type { Run } from '../../stage/read/run.ts';
 import type { ElectionBoard, Minority, PriceOrder, Place, PlaceWatch, Trip } from './data.ts';

@@ -7,7 +7,7 @@ import { elided } from '../../shapes/shape.ts';
 import type { Status } from '../../stage/stage.ts';
 import { instantOf } from '../../stage/track.ts';
 import type { ChargeInput } from '../../../machines/idempotency/charge.ts';
-import { addressOf, inputOf } from '../../stage/read/code/listing.ts';
+import { addressOf, inputOf } from '../../stage/read/actors.ts';
 import { beforeStart } from '../../stage/read/open-tracks.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';

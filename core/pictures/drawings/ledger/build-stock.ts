@@ -7,7 +7,7 @@ import type { CardBox, Stage } from '../../stage/stage.ts';
 import { hasHappened, type Instant, valueAt } from '../../stage/track.ts';
 import type { OrderInput } from '../../../machines/stock/order.ts';
 import type { StockInput } from '../../../machines/stock/stock.ts';
-import { addressOf, emits } from '../../stage/read/code/listing.ts';
+import { addressOf, emits } from '../../stage/read/actors.ts';
 import { beforeStart } from '../../stage/read/open-tracks.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { counted } from '../../../text/count.ts';

@@ -4,7 +4,7 @@ import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { boxesOfKind } from '../../stage/paint/scene.ts';
 import type { Stage, StageTry } from '../../stage/stage.ts';
 import type { Track } from '../../stage/track.ts';
-import { addressOf } from '../../stage/read/code/listing.ts';
+import { addressOf } from '../../stage/read/actors.ts';
 import { beforeStart } from '../../stage/read/open-tracks.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { participantOf } from '../../../trace/participant-of.ts';

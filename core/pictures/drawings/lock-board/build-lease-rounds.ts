@@ -2,7 +2,7 @@
 import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
 import { type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
 import type { CardBox, Stage, StageBox, StageRound } from '../../stage/stage.ts';
-import { inputOf } from '../../stage/read/code/listing.ts';
+import { inputOf } from '../../stage/read/actors.ts';
 import type { BuiltDrawing } from '../../stage/read/drawing-builder.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { textOf } from '../../../trace/fields.ts';

@@ -8,7 +8,7 @@ import { instantOf } from '../../stage/track.ts';
 import type { ReleaseReason } from '../../../machines/lock-service/ledger.ts';
 import type { LockServiceInput } from '../../../machines/lock-service/lock-service.ts';
 import type { LockHolderInput } from '../../../machines/lock/holder.ts';
-import { addressesOf } from '../../stage/read/code/listing.ts';
+import { addressesOf } from '../../stage/read/actors.ts';
 import type { BuiltDrawing } from '../../stage/read/drawing-builder.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { textOf } from '../../../trace/fields.ts';

@@ -1,4 +1,4 @@
-import { addressesOf } from '../../stage/read/code/listing.ts';
+import { addressesOf } from '../../stage/read/actors.ts';
 import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
 import { buildLeaseRounds } from './build-lease-rounds.ts';
 import { buildLeaseTerms } from './build-lease-terms.ts';

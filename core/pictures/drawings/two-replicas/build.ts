@@ -11,7 +11,7 @@ import { nameOf } from '../../../text/names.ts';
 import { replicaStampText } from '../../../text/stamp.ts';
 import { fieldOf, numberOf, textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
-import { addressesOf, addressOf, inputOf } from '../../stage/read/code/listing.ts';
+import { addressesOf, addressOf, inputOf } from '../../stage/read/actors.ts';
 import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
 import type { Run } from '../../stage/read/run.ts';
 import {

@@ -4,7 +4,7 @@ import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { numberOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { Trace } from '../../../trace/record.ts';
-import { addressesOf, inputOf } from '../../stage/read/code/listing.ts';
+import { addressesOf, inputOf } from '../../stage/read/actors.ts';
 import type { DrawingBuilder } from '../../stage/read/drawing-builder.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { type Customer, isDuring, type PoolWorker, type QueuedRead, type StageWorkerPool } from './data.ts';

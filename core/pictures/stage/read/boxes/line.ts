@@ -1,5 +1,5 @@
 import { memoizeByKey } from '../../../../collections/memoize-by-key.ts';
-import { ownedBy } from '../code/program.ts';
+import { ownedBy } from '../actors.ts';
 import type { Instant } from '../../track.ts';
 import type { Stream } from '../../../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';

@@ -11,7 +11,7 @@ import type { Feed } from '../../../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import { type Cast, type Member, spansOf } from '../cast.ts';
-import { inputOf } from '../code/listing.ts';
+import { inputOf } from '../actors.ts';
 import { derived, latest, openTrack, put, trackOf } from '../open-tracks.ts';
 import { harmsOf } from './harmed.ts';
 

@@ -12,7 +12,7 @@ import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { Typed } from '../../../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
-import { inputOf } from '../code/listing.ts';
+import { inputOf } from '../actors.ts';
 import { forecast, inHindsight, keptIf, openTrack, put, totalOf, trackOf } from '../open-tracks.ts';
 import { cancellationsOf, Workload } from './workload.ts';
 

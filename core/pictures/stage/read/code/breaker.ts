@@ -9,19 +9,8 @@ import type { Threshold } from '../../../../machines/breaker/window.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { numberOf } from '../../../../trace/fields.ts';
 import { callText } from './calls.ts';
-import {
-  addressOf,
-  blameAt,
-  emits,
-  inputOf,
-  type Line,
-  type Lines,
-  ownSteps,
-  type Program,
-  seconds,
-  states,
-  valuesIn,
-} from './listing.ts';
+import { addressOf, emits, inputOf } from '../actors.ts';
+import { blameAt, type Line, type Lines, ownSteps, type Program, seconds, states, valuesIn } from './listing.ts';
 import { isFailure } from './policies.ts';
 
 const passing = states('breaker', 'closed disabled observing');

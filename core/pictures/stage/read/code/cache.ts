@@ -6,7 +6,8 @@ import type { CacheRules } from '../../../../machines/cache/rules.ts';
 import { numberOf } from '../../../../trace/fields.ts';
 import type { Instant } from '../../track.ts';
 import { pathFrom } from './calls.ts';
-import { type Blame, blameAt, emits, inputOf, type Lines, ownSteps, type Program, seconds, states } from './listing.ts';
+import { emits, inputOf } from '../actors.ts';
+import { type Blame, blameAt, type Lines, ownSteps, type Program, seconds, states } from './listing.ts';
 
 /** What both listings are made of. */
 interface CacheParts {

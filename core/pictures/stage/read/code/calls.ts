@@ -19,13 +19,10 @@ import type { PollerInput } from '../../../../machines/workload/poller.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import type { Typed } from '../../../../trace/record.ts';
+import { addressesOf, addressOf, emits, inputOf } from '../actors.ts';
 import {
-  addressesOf,
-  addressOf,
   blameAt,
-  emits,
   indented,
-  inputOf,
   isLimit,
   type Line,
   type Lines,

@@ -8,7 +8,8 @@ import type { HomemadeLockInput } from '../../../../machines/lock/homemade-lock.
 import type { SingleZnodeLockInput } from '../../../../machines/lock/single-znode-lock.ts';
 import { textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
-import { blameAt, inputOf, type Lines, ownSteps, type Program, states } from './listing.ts';
+import { inputOf } from '../actors.ts';
+import { blameAt, type Lines, ownSteps, type Program, states } from './listing.ts';
 import { abandonedZnode, ownZnodes, trespass, watchedZnodes } from './lock-facts.ts';
 
 export function javascriptLockCode(program: Program): Lines {

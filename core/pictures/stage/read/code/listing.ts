@@ -1,13 +1,12 @@
 /** What a listing is made from and made of. The other files of this folder have the listings, by capability. */
 
-import { groupBy } from '../../../../collections/group-by.ts';
-import { memoizeByKey } from '../../../../collections/memoize-by-key.ts';
 import { type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
 import type { Status } from '../../stage.ts';
 import type { Instant } from '../../track.ts';
 import type { Actors } from '../../../../kernel/actor.ts';
 import type { Feed, Stream } from '../../../../trace/feed.ts';
 import type { Trace } from '../../../../trace/record.ts';
+import { addressOf } from '../actors.ts';
 import type { Cast } from '../cast.ts';
 import { picked } from '../open-tracks.ts';
 import type { Run } from '../run.ts';
@@ -67,26 +66,6 @@ export interface Blame {
 /** A line that only some inputs have is `false` for the others. */
 export type Lines = readonly (Line | false)[];
 
-/** A box may have hundreds of actors, and every kind of listing looks for its own machine among them. */
-const addressesByMachine = memoizeByKey(
-  (actors: Actors) => groupBy(Object.keys(actors), (address) => actors[address]!.machine.id),
-  new WeakMap(),
-);
-
-export function addressesOf(actors: Actors, machine: string): string[] {
-  return [...(addressesByMachine(actors).get(machine) ?? [])];
-}
-
-/** @returns the address of the first actor that runs this machine. */
-export function addressOf(actors: Actors, machine: string): string | undefined {
-  return addressesByMachine(actors).get(machine)?.[0];
-}
-
-/** @returns the input of the first actor that runs this machine. */
-export function inputOf(actors: Actors, machine: string): object | undefined {
-  return actors[addressOf(actors, machine) ?? '']?.input;
-}
-
 /** @returns the steps of the program's first actor that runs this machine. */
 export function ownSteps({ own, trace }: Program, machine: string): readonly Step[] {
   const address = addressOf(own, machine);
@@ -103,10 +82,6 @@ export function states(machine: string, names: string): string[] {
 export function indented(lines: Lines): Lines {
   const indent = (text: Line['text']) => [text].flat().map((wording) => `  ${wording}`);
   return lines.map((line) => line && { ...line, text: indent(line.text), ...(line.js && { js: indent(line.js) }) });
-}
-
-export function emits({ effects }: Step, type: string): boolean {
-  return effects.some((effect) => effect.type === type);
 }
 
 /** @param read returns the text that a step sets, null if it clears the value, and undefined if it leaves it alone. */

@@ -13,7 +13,8 @@ import {
   timeoutCode,
 } from './calls.ts';
 import type { ProgramCode } from './follow.ts';
-import { addressOf, inputOf, type Line, type Lines, type Program } from './listing.ts';
+import { addressOf, inputOf } from '../actors.ts';
+import type { Line, Lines, Program } from './listing.ts';
 import { checkingHolderCode, electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { relayCode } from './own-code.ts';
 import { cacheCode } from './cache.ts';

@@ -12,8 +12,8 @@ import { numberOf, textOf } from '../../../../trace/fields.ts';
 import { machineOf, participantOf } from '../../../../trace/participant-of.ts';
 import { tokenNumbersOf } from '../boxes/stores.ts';
 import { picked } from '../open-tracks.ts';
+import { addressOf } from '../actors.ts';
 import {
-  addressOf,
   type Blame,
   blameAt,
   type LineValues,

@@ -14,18 +14,8 @@ import type { ScheduledJobInput } from '../../../../machines/lock/scheduled-job.
 import type { ListedStep, StepListInput } from '../../../../machines/lock/step-list.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import { hasImpatientWaiter, javascriptLockCode, leavingCode } from './javascript-locks.ts';
-import {
-  addressOf,
-  identifier,
-  indented,
-  inputOf,
-  type Line,
-  type Lines,
-  ownSteps,
-  type Program,
-  seconds,
-  states,
-} from './listing.ts';
+import { addressOf, inputOf } from '../actors.ts';
+import { identifier, indented, type Line, type Lines, ownSteps, type Program, seconds, states } from './listing.ts';
 import {
   abandonedZnode,
   countsFromAnswer,

@@ -7,19 +7,8 @@ import type { ChargeInput } from '../../../../machines/idempotency/charge.ts';
 import { numberOf, textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import { callText } from './calls.ts';
-import {
-  addressOf,
-  type Blame,
-  blameAt,
-  emits,
-  indented,
-  inputOf,
-  type Lines,
-  ownSteps,
-  type Program,
-  seconds,
-  states,
-} from './listing.ts';
+import { addressOf, emits, inputOf } from '../actors.ts';
+import { type Blame, blameAt, indented, type Lines, ownSteps, type Program, seconds, states } from './listing.ts';
 
 export const isFailure = ({ event }: Step) => event.type === 'settled' && !isSuccess(event);
 

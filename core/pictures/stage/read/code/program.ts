@@ -1,7 +1,6 @@
-import { groupBy } from '../../../../collections/group-by.ts';
-import { memoizeByKey } from '../../../../collections/memoize-by-key.ts';
 import type { Actors } from '../../../../kernel/actor.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
+import { ownedBy } from '../actors.ts';
 import type { BoxRole } from '../roles.ts';
 import { identifier, type Program } from './listing.ts';
 
@@ -20,15 +19,6 @@ export function programOf(
     return identifier(roles.find((role) => role.kind !== 'crowd' && role.members.includes(who))?.name ?? whoIs(who));
   };
   return { own: firstClient(ownedBy(members, actors)), actors, trace, language, nounOf };
-}
-
-/** A crowd asks once for each member, so the addresses are grouped only once. */
-const addressIndex = memoizeByKey((actors: Actors) => groupBy(Object.keys(actors), participantOf), new WeakMap());
-
-export function ownedBy(members: readonly string[], actors: Actors): Actors {
-  const index = addressIndex(actors);
-  const addresses = members.flatMap((member) => index.get(member) ?? []);
-  return Object.fromEntries(addresses.map((address) => [address, actors[address]!]));
 }
 
 /** Limitation: of a process with a client for each of several services (`ana/etcd/lock`), only the first is shown. */

@@ -3,7 +3,8 @@
 import { isSuccess } from '../../../../analysis/facts/calls.ts';
 import type { Step } from '../../../../analysis/facts/steps.ts';
 import { numberOf } from '../../../../trace/fields.ts';
-import { blameAt, emits, inputOf, type Line, type Lines, ownSteps, type Program, states } from './listing.ts';
+import { emits, inputOf } from '../actors.ts';
+import { blameAt, type Line, type Lines, ownSteps, type Program, states } from './listing.ts';
 
 const write = 'oks, noes = write(servers, value)';
 const succeeds = ({ effects }: Step) => effects.some((effect) => effect.type === 'settled' && isSuccess(effect));

@@ -6,7 +6,8 @@ import type { StampedReplicaInput } from '../../../../machines/clock/stamped-rep
 import { formatDuration } from '../../../../text/duration.ts';
 import { nameOf } from '../../../../text/names.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
-import { addressesOf, type Blame, blameAt, emits, inputOf, type Lines, type Program } from './listing.ts';
+import { addressesOf, emits, inputOf } from '../actors.ts';
+import { type Blame, blameAt, type Lines, type Program } from './listing.ts';
 
 const isSave = ({ event }: Step): boolean => event.type === 'save';
 

@@ -7,18 +7,8 @@ import { formatDuration } from '../../../../text/duration.ts';
 import { stampText } from '../../../../text/stamp.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import type { Trace } from '../../../../trace/record.ts';
-import {
-  addressOf,
-  type Blame,
-  blameAt,
-  emits,
-  inputOf,
-  isLimit,
-  type Lines,
-  type Program,
-  seconds,
-  valuesIn,
-} from './listing.ts';
+import { addressOf, emits, inputOf } from '../actors.ts';
+import { type Blame, blameAt, isLimit, type Lines, type Program, seconds, valuesIn } from './listing.ts';
 
 export function appenderCode({ own }: Program): Lines {
   const { locks } = inputOf(own, 'appender') as AppenderInput;

@@ -21,13 +21,11 @@ import { participantOf } from '../../../../trace/participant-of.ts';
 import type { Typed } from '../../../../trace/record.ts';
 import { zxidOf } from '../boxes/ensemble/tree.ts';
 import { changesOf, Channel, latest } from '../open-tracks.ts';
+import { addressOf, emits, inputOf } from '../actors.ts';
 import {
-  addressOf,
   blameAt,
-  emits,
   identifier,
   indented,
-  inputOf,
   type Line,
   type Lines,
   type LineValues,

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../../collections/group-by.ts';
-import { ownedBy } from '../code/program.ts';
+import { ownedBy } from '../actors.ts';
 import { memoizeByKey } from '../../../../collections/memoize-by-key.ts';
 import type { StageBox } from '../../stage.ts';
 import { isServer } from '../../../../simulator/scenario/faults.ts';

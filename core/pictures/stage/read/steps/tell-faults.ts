@@ -7,7 +7,7 @@ import { isServer } from '../../../../simulator/scenario/faults.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { formatList } from '../../../../text/sentence.ts';
 import { fieldOf, numberOf } from '../../../../trace/fields.ts';
-import { inputOf } from '../code/listing.ts';
+import { inputOf } from '../actors.ts';
 import type { RecordOf } from '../../../../trace/record.ts';
 import type { StageCast } from './cast.ts';
 import type { Episode } from './episodes.ts';

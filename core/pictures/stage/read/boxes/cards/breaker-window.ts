@@ -3,7 +3,7 @@ import type { StageWindow } from '../../../stage.ts';
 import type { BreakerRules } from '../../../../../machines/breaker/rules.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import type { Cast, Member } from '../../cast.ts';
-import { addressOf } from '../../code/listing.ts';
+import { addressOf } from '../../actors.ts';
 import { latest, openTrack, put } from '../../open-tracks.ts';
 
 /** Limitation: a window of buckets, or of a number of calls, is not drawn. */

@@ -7,7 +7,7 @@ import { cacheAsWritten, isTooSlow, type Latencies, withLatency } from '../../..
 import type { Feed } from '../../../../../trace/feed.ts';
 import { numberOf, textOf } from '../../../../../trace/fields.ts';
 import type { Cast, Member } from '../../cast.ts';
-import { emits, inputOf } from '../../code/listing.ts';
+import { emits, inputOf } from '../../actors.ts';
 import { beforeStart, latest, openTrack, put, totalOf } from '../../open-tracks.ts';
 
 /** Only for a cache whose callers ask for a known number of keys. */

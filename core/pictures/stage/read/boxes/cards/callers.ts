@@ -11,7 +11,7 @@ import { fieldOf, numberOf, textOf } from '../../../../../trace/fields.ts';
 import { participantOf } from '../../../../../trace/participant-of.ts';
 import type { Typed } from '../../../../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import {
   add,
   derived,

@@ -6,7 +6,7 @@ import { counted } from '../../../../../text/count.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { textOf } from '../../../../../trace/fields.ts';
 import { type Cast, type Member, membersOf } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import { derived, latest, merged, trackOf } from '../../open-tracks.ts';
 import type { BoxRole, PartBuilder } from '../../roles.ts';
 import { beliefOf, beliefWords } from '../belief.ts';

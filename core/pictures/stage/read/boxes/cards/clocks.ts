@@ -6,7 +6,7 @@ import type { Feed } from '../../../../../trace/feed.ts';
 import { numberOf, textOf } from '../../../../../trace/fields.ts';
 import { participantOf } from '../../../../../trace/participant-of.ts';
 import type { Cast, Member } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import { changesOf, latest, trackOf } from '../../open-tracks.ts';
 
 /** @returns the parts of a stamp that a kind of clock keeps. */

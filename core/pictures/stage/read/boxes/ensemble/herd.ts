@@ -6,7 +6,7 @@ import type { Feed } from '../../../../../trace/feed.ts';
 import { textOf } from '../../../../../trace/fields.ts';
 import { parentOf } from '../../../../../zk/paths.ts';
 import type { Cast } from '../../cast.ts';
-import { emits, inputOf } from '../../code/listing.ts';
+import { emits, inputOf } from '../../actors.ts';
 import { openTrack, put, trackOf } from '../../open-tracks.ts';
 import { treeOf } from './tree.ts';
 

@@ -10,7 +10,7 @@ import { machineOf, participantOf } from '../../../../../trace/participant-of.ts
 import type { Typed } from '../../../../../trace/record.ts';
 import { joinPath, parentOf } from '../../../../../zk/paths.ts';
 import type { Cast, TreeEvent } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import { latest, totalOf, trackOf } from '../../open-tracks.ts';
 import type { BoxRole } from '../../roles.ts';
 import { herdOf } from './herd.ts';

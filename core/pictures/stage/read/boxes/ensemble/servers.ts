@@ -4,7 +4,7 @@ import type { Feed, Stream } from '../../../../../trace/feed.ts';
 import { textOf } from '../../../../../trace/fields.ts';
 import type { RecordOf } from '../../../../../trace/record.ts';
 import type { Cast } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import { derived, latest, picked, trackOf } from '../../open-tracks.ts';
 import type { BoxRole } from '../../roles.ts';
 import { conditionOf } from '../condition.ts';

@@ -7,7 +7,7 @@ import { counted } from '../../../../../text/count.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { numberOf } from '../../../../../trace/fields.ts';
 import type { Cast, Member } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import { inHindsight, mostEntries, openEntries, openTrack, put, totalOf } from '../../open-tracks.ts';
 import { judged } from '../harmed.ts';
 

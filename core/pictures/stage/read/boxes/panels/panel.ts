@@ -1,7 +1,7 @@
 import type { PanelBox } from '../../../stage.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { type Cast, membersOf } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import { type BoxRole, type PartBuilder, semaphoresId } from '../../roles.ts';
 import { bankOf } from './bank.ts';
 import { lookupParts } from './close-up.ts';

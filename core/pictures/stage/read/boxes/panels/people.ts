@@ -10,7 +10,7 @@ import type { Feed } from '../../../../../trace/feed.ts';
 import { numberOf } from '../../../../../trace/fields.ts';
 import { textOf } from '../../../../../trace/fields.ts';
 import { type Cast, type Member, membersOf, spansOf } from '../../cast.ts';
-import { inputOf } from '../../code/listing.ts';
+import { inputOf } from '../../actors.ts';
 import {
   add,
   changesOf,
