@@ -1,5 +1,5 @@
 /** An incident's figure with its timeline. */
-import type { Figure } from '../pictures/timeline/timeline.ts';
+import type { Timeline } from '../pictures/timeline/timeline.ts';
 import { incidentFigure, type FigureWindow, incidentWindow, gapsIn } from './figure.ts';
 import type { ServerHistory } from './read-history.ts';
 import { formatDay, removerOf } from './wording.ts';
@@ -11,7 +11,7 @@ import { capitalizeName } from './names.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 export interface IncidentDrawing {
-  figure: Figure;
+  figure: Timeline;
   title: string;
   /** A comfortable height, in pixels. */
   height: number;
@@ -39,7 +39,7 @@ export function drawIncident(
 }
 
 /** The timeline of the clients involved in the loss; without a loss, that of the whole figure. */
-export function figureNarration(named: NamedIncident, history: ServerHistory): Figure['told'] {
+export function figureNarration(named: NamedIncident, history: ServerHistory): Timeline['told'] {
   const { incident, aftermath } = named;
   const { lost, successor, queue } = incident;
   const view = viewOf(named, history);
@@ -61,7 +61,7 @@ function viewOf(
 const maxSentences = 60;
 
 /** @returns a sentence for each event, in order, with absolute times. */
-function narrate(incident: Incident, view: FigureWindow): Figure['told'] {
+function narrate(incident: Incident, view: FigureWindow): Timeline['told'] {
   const { fromMs, toMs, aftermath, gaps, outages = [] } = view;
   const holdings = new Map(incident.holdings.map((holding) => [holding.ephemeral, holding]));
   const near = incident.queue.ephemerals.filter(
@@ -103,10 +103,10 @@ function narrateEphemeral(
   holding: EphemeralHolding | undefined,
   { purpose }: Incident,
   view: FigureWindow,
-): Figure['told'] {
+): Timeline['told'] {
   if (ephemeral.kind === 'turn') return [];
   const who = view.nameOf(ephemeral.session);
-  const events: Figure['told'] = [];
+  const events: Timeline['told'] = [];
   const readerWords = ephemeral.mayBeDowngrade ? words.downgrade : words.reader;
   const [gets, releases, loses] = ephemeral.kind === 'shared' ? readerWords : words[purpose];
   const joins = ephemeral.mayBeDowngrade

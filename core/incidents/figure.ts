@@ -2,7 +2,7 @@
 import {
   type Band,
   emptyLane,
-  type Figure,
+  type Timeline,
   type Lane,
   type Mark,
   type Span,
@@ -26,7 +26,7 @@ export interface FigureWindow
 const maxClients = 5;
 
 /** Its times are in milliseconds after `fromMs`, which is its `startedAtMs`. */
-export function incidentFigure(incident: Incident, view: FigureWindow): Figure {
+export function incidentFigure(incident: Incident, view: FigureWindow): Timeline {
   const { fromMs, toMs } = view;
   const isExclusive = incident.purpose === 'lock' || incident.purpose === 'election';
   const clients = clientsIn(incident, view).map((session) => clientLane(incident, view, session, isExclusive));

@@ -1,4 +1,4 @@
-import type { Figure } from '../pictures/timeline/timeline.ts';
+import type { Timeline } from '../pictures/timeline/timeline.ts';
 import { fillLines } from '../pictures/shapes/shape.ts';
 import { svgOf } from '../pictures/timeline/timeline-svg.ts';
 import { escaped } from '../text/escaped.ts';
@@ -15,7 +15,7 @@ interface PictureOptions {
 }
 
 /** @returns a standalone SVG with the headline above the figure. */
-export function incidentSvg(figure: Figure, { title, lead, height, theme }: PictureOptions): string {
+export function incidentSvg(figure: Timeline, { title, lead, height, theme }: PictureOptions): string {
   // DejaVu Sans, often the only font on a CI machine, is wider than the measured Arial.
   const lines = fillLines(lead, (width - 2 * margin) / 1.15, size);
   const top = 40 + lines.length * lineHeight + 10;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { svgInPage } from '../../core/pictures/shapes/in-page.ts';
 import { looks } from '../../core/pictures/shapes/looks.ts';
 import { extraHeight } from '../../core/pictures/timeline/plan-notes.ts';
@@ -39,7 +39,7 @@ function fenceSample(name: string, { draw, initial }: StaticView, stop = initial
 }
 
 /** Without a `view`, the element lays its timeline out for the exact width. */
-function elementSample(figure: Figure): Sample {
+function elementSample(figure: Timeline): Sample {
   const markupAt = (width: number): string => {
     const height = elementPictureHeight + extraHeight(figure, { width });
     return `<svg width="${width}" height="${height}">${svgContent(figure, { width, height, explains: true })}</svg>`;

@@ -1,5 +1,5 @@
 import type { Check } from '../../core/analysis/check/verdict.ts';
-import type { FigureSpec } from '../../core/pictures/timeline/timeline-of.ts';
+import type { TimelineSpec } from '../../core/pictures/timeline/timeline-of.ts';
 import type { Cue, Scenario } from '../../core/simulator/scenario/scenario.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Knobs, Vantage } from '../../core/trace/record.ts';
@@ -22,7 +22,7 @@ export interface Model {
   turns?: Record<string, (value: number) => readonly Pick<Cue, 'to' | 'event'>[]>;
   /** The first is the default. */
   variants: readonly Variant[];
-  figure: Omit<FigureSpec, 'words' | 'harms'>;
+  figure: Omit<TimelineSpec, 'words' | 'harms'>;
   /** These describe what happened in a run. Of equally serious facts, the first becomes the heading. */
   outcome: readonly OutcomeReader[];
   /** A released edition whose stored runs the current one can't open. See `editionOf`. */

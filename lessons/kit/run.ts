@@ -2,8 +2,8 @@ import { whyKeptOut } from '../../core/analysis/check/kept-out.ts';
 import { oncePerTrace } from '../../core/analysis/facts/steps.ts';
 import { wordsOf } from '../../core/pictures/timeline/lanes/words-of.ts';
 import type { Finding } from '../../core/analysis/check/verdict.ts';
-import { figureOf, type FigureSpec } from '../../core/pictures/timeline/timeline-of.ts';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import { timelineOf, type TimelineSpec } from '../../core/pictures/timeline/timeline-of.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import type { Words } from '../../core/pictures/words/state-words.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { applyDecisions, formatDecision, type Decision } from '../../core/simulator/scenario/decision.ts';
@@ -105,18 +105,18 @@ export function playForViews(lesson: Model, choices: Choices): Trace {
  * @param words if the caller already has them.
  * @returns the lesson's figure for any of its runs.
  */
-export function draw(lesson: Model, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Figure {
-  return figureOf(trace, specOf(lesson, trace, axisMs, words));
+export function draw(lesson: Model, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Timeline {
+  return timelineOf(trace, specOf(lesson, trace, axisMs, words));
 }
 
 /** @returns the figure as the lesson's story draws it. @param axisMs as in `draw`. */
-export function drawForStory(lesson: Lesson, trace: Trace, axisMs?: number): Figure {
+export function drawForStory(lesson: Lesson, trace: Trace, axisMs?: number): Timeline {
   const { lanes } = lesson.story;
   const spec = specOf(lesson, trace, axisMs, wordsOf(actorsIn(lesson, trace)));
-  return figureOf(trace, lanes ? { ...spec, lanes, bands: [] } : spec);
+  return timelineOf(trace, lanes ? { ...spec, lanes, bands: [] } : spec);
 }
 
-function specOf(lesson: Model, trace: Trace, axisMs: number | undefined, words: Words): FigureSpec {
+function specOf(lesson: Model, trace: Trace, axisMs: number | undefined, words: Words): TimelineSpec {
   const axis = axisMs ?? variantOf(lesson, trace.header.variant).axisMs;
   const range = typeof axis === 'object' ? { startMs: axis[0], endMs: axis[1] } : axis !== undefined && { endMs: axis };
   return { ...lesson.figure, words, harms: whatHappened(lesson, trace).harms, ...range };

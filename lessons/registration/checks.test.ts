@@ -9,8 +9,8 @@ import { claimed, played } from '../../core/analysis/check/fixtures/played.ts';
 import { harms } from '../../core/pictures/timeline/lanes/bands.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
 import type { Fault } from '../../core/simulator/scenario/faults.ts';
-import { figureOf } from '../../core/pictures/timeline/timeline-of.ts';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import { timelineOf } from '../../core/pictures/timeline/timeline-of.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { serviceRun } from '../kit/fixtures/service-run.ts';
 
 const looks: Line = ['client/lookup', 'notified', 'looking'];
@@ -90,11 +90,11 @@ test('an entry of a dead process is taken for one’s own also if it has gone by
 });
 
 /** Ana registers, and something happens to her at 6 s. */
-function draw(strategy: RegistrarInput['strategy'], type: 'kill' | 'pause', forMs: number): Figure {
+function draw(strategy: RegistrarInput['strategy'], type: 'kill' | 'pause', forMs: number): Timeline {
   const fault: Fault = { type, process: 'ana', fromMs: 6000, toMs: 6000 + forMs };
   const { trace, words } = serviceRun(strategy, { timeoutMs: 10_000, servers: 1 }, [fault]);
   const lanes = [entry('ana', 'The entry'), registration('ana')];
-  return figureOf(trace, {
+  return timelineOf(trace, {
     harms: harmThroughout,
     lanes,
     bands: [harms(['entry', 'ana'], 'not found', 'gone')],
@@ -104,7 +104,7 @@ function draw(strategy: RegistrarInput['strategy'], type: 'kill' | 'pause', forM
 }
 
 /** A lane as text, in whole seconds: `6–14 ghost holds`. */
-function lane({ lanes }: Figure, id: string): string[] {
+function lane({ lanes }: Timeline, id: string): string[] {
   const s = (ms: number) => Math.round(ms / 1000);
   const spans = lanes.find((lane) => lane.id === id)?.spans ?? [];
   const drawn = spans.filter(({ look, fromMs, toMs }) => look !== 'none' && toMs - fromMs > 100);

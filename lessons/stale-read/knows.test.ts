@@ -4,7 +4,7 @@ import { choose } from '../kit/choose.ts';
 import { draw, play } from '../kit/run.ts';
 import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/analysis/check/fixtures/story.ts';
@@ -16,7 +16,7 @@ const asWritten = draw(lesson, simulate('as-written'));
 const corrected = draw(lesson, simulate('corrected'));
 
 /** A lane as lines of text: `2.1–5.5 ground Elm St`, in seconds, without what is too short to be seen. */
-function lane({ lanes }: Figure, id: string): string[] {
+function lane({ lanes }: Timeline, id: string): string[] {
   const s = (ms: number) => (ms / 1000).toFixed(1);
   return lanes
     .find((lane) => lane.id === id)!
@@ -59,7 +59,7 @@ test('what somebody knows is wrong once a newer value is confirmed, and to act o
 });
 
 test('servers have the number of a version, which travels with what is read and marked', () => {
-  const numbers = ({ spans }: Figure['lanes'][number]) => spans.map(({ label, number }) => `${number} ${label}`);
+  const numbers = ({ spans }: Timeline['lanes'][number]) => spans.map(({ label, number }) => `${number} ${label}`);
   expect(numbers(corrected.lanes[1]!)).toEqual(['0 Elm St', '1 Oak Ave', '2 Oak Ave, shipped']);
   const ofBo = corrected.arrows.filter(({ from, to }) => to === 'bo' || from === 'bo');
   expect(ofBo.filter(({ from }) => from !== 'ana').map(({ label, refused = false }) => [label, refused])).toEqual([

@@ -2,9 +2,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
-  import type { Figure as Drawn } from '../../core/pictures/timeline/timeline.ts';
+  import type { Timeline as Drawn } from '../../core/pictures/timeline/timeline.ts';
   import { runKey } from '../address/address.ts';
-  import Figure from '../figure/Figure.svelte';
+  import Timeline from '../figure/Figure.svelte';
   import { requestFigure } from '../run/runner.ts';
   import type { RunHistory } from './runs.svelte.ts';
 
@@ -50,7 +50,7 @@
       {@const figure = isCurrent ? visit.found?.figure : figures.get(runKey(address))}
       <li {@attach isCurrent && onView}>
         <div aria-hidden="true">
-          {#if figure}<div class="reduced"><Figure figure={{ ...figure, told: [] }} title={name} isCard /></div>{/if}
+          {#if figure}<div class="reduced"><Timeline figure={{ ...figure, told: [] }} title={name} isCard /></div>{/if}
         </div>
         <button
           type="button"

@@ -1,6 +1,6 @@
 /** The cards that link to lessons and other pages, on the home page and in a course. */
 import { readFileSync } from 'node:fs';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { type PathStep, pathSteps } from '../../lessons/extras/path.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
@@ -19,7 +19,7 @@ export interface PageCard {
   file: string;
   title: string;
   question: string;
-  figure: () => Figure;
+  figure: () => Timeline;
   minutes?: number;
   isOnHome?: boolean;
 }

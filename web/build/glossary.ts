@@ -1,4 +1,4 @@
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
@@ -49,7 +49,7 @@ export function drawnOf(example: GlossaryExample): Drawn {
 }
 
 /** Room for the axis and each lane, with more for stacked rows and for labels between lanes. */
-function heightOf({ lanes, bands, arrows }: Figure): number {
+function heightOf({ lanes, bands, arrows }: Timeline): number {
   const between = bands.length + arrows.length > 0 ? 10 : 0;
   return lanes.reduce((sum, { rows, stairs }) => sum + (rows > 1 || stairs.length > 0 ? 96 : 52 + between), 30);
 }

@@ -1,5 +1,5 @@
 /** The runs and figures that several pages show. Each is simulated once and cached. */
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { withLanes } from '../../core/pictures/timeline/with-lanes.ts';
 import { run } from '../../core/authoring/language/index.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
@@ -40,13 +40,13 @@ export function simulatorFor(lesson: Model): StorySimulator {
 }
 
 /** @returns the whole figure of a variant. The first variant represents the lesson. */
-export function posterOf(lesson: Model, variant: Variant | undefined = lesson.variants[0]): Figure {
+export function posterOf(lesson: Model, variant: Variant | undefined = lesson.variants[0]): Timeline {
   if (!variant) throw new Error(`"${lesson.id}" has nothing to draw`);
   return cached(['poster', lesson.id, variant.id], lesson.id, () => drawOnce(lesson, runOf(lesson, variant)));
 }
 
 /** `posterOf` by ids. */
-export function lessonPoster(id: string, variant?: string): Figure {
+export function lessonPoster(id: string, variant?: string): Timeline {
   const lesson = findLesson(lessons, id);
   return posterOf(lesson, variant === undefined ? undefined : variantOf(lesson, variant));
 }
@@ -61,7 +61,7 @@ export const posterSteps: Targets = {
 };
 
 /** @returns the part of a run's figure that an excerpt names. */
-export function excerptOf(excerpt: Excerpt): Figure {
+export function excerptOf(excerpt: Excerpt): Timeline {
   return cached(['excerpt', excerpt], excerpt.lesson, () => {
     const [lesson, choices] = chosenBy(excerpt);
     const trace = runOf(lesson, choices.variant, choices.knobs);
@@ -70,7 +70,7 @@ export function excerptOf(excerpt: Excerpt): Figure {
 }
 
 /** @returns the figure of an example on `write.html`. @param name as on its button. */
-export function writtenRun(name: string): Figure {
+export function writtenRun(name: string): Timeline {
   const text = exampleTexts.find((example) => example.name === name)?.text ?? '';
   const figure = cached(['text', text], undefined, () => run(text).figure);
   if (!figure) throw new Error(`there is no run of the text "${name}"`);
@@ -78,7 +78,7 @@ export function writtenRun(name: string): Figure {
 }
 
 /** @returns the figure of the gateway game when the player does nothing. */
-export function idleDay(): Figure {
+export function idleDay(): Timeline {
   return cached(['idle day'], undefined, () => {
     const day = openDay();
     day.advanceTo(endMs, []);

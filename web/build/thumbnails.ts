@@ -1,6 +1,6 @@
 /** `NAME-card.svg`: the picture on a card. Pages fetch it when the card comes into view: see `web/site/thumbnail.ts`. */
 import { painterOf } from '../../core/pictures/drawings/painters.ts';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import type { Shape } from '../../core/pictures/shapes/shape.ts';
 import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { pacingOf } from '../../core/pictures/stage/paint/pacing.ts';
@@ -92,7 +92,7 @@ function primerThumbnail(root: string, primer: Primer): string {
 }
 
 /** For a page that has no stage of its own. */
-export function timelineThumbnail(figure: Figure): string {
+export function timelineThumbnail(figure: Timeline): string {
   return svg(timelineRoom, svgContent(figure, timelineRoom));
 }
 

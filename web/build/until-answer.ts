@@ -1,7 +1,7 @@
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 
 /** Stops a figure just before the first harm and puts a question mark there, so that it doesn't give the answer away. */
-export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; asks: string } {
+export function untilAnswer({ lanes, arrows, endMs }: Timeline): { nowMs: number; asks: string } {
   const grid = lanes.find(({ cells }) => cells !== undefined);
   if (grid) return { nowMs: (grid.cells!.answers[0]?.atMs ?? endMs) - 1, asks: grid.id };
   const [stack] = lanes.filter(({ rows }) => rows > 1);

@@ -1,12 +1,12 @@
 <!-- The stage with the transport, the step's sentence and the strip. It fills its parent. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+  import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
   import { hasChart } from '../../core/pictures/stage/has-chart.ts';
   import { stageLooks } from '../../core/pictures/stage/paint/looks.ts';
   import { cardInFocus } from '../../core/pictures/stage/paint/picture.ts';
   import { hasHappened } from '../../core/pictures/stage/track.ts';
-  import { figureStrip } from '../../core/pictures/strip/finished-strip.ts';
+  import { finishedStrip } from '../../core/pictures/strip/finished-strip.ts';
   import { compactHeight } from '../../core/pictures/strip/plan-strip.ts';
   import type { Cursor } from './cursor.svelte.ts';
   import { handlePlayerKey } from '../player/keys.ts';
@@ -18,7 +18,7 @@
   interface Props extends Omit<StageProps, 'position' | 'isFolded'> {
     cursor: Cursor;
     /** The timeline. Without it there is no strip. */
-    figure?: Figure | undefined;
+    figure?: Timeline | undefined;
     /** Takes the place of the stage: another view of the same steps. */
     picture?: Snippet | undefined;
     /** More controls, at the end of the row. */
@@ -33,7 +33,7 @@
   let isDismissed = $state(false);
   const showsChart = $derived(stageView?.showsChart() ?? false);
   const firstWithMachine = $derived(stage.boxes.find(({ id, tier }) => tier === 'code' && hasChart(stage, id))?.id);
-  const strip = $derived(figure && { ...figureStrip(figure), stepsMs: stage.steps.map(({ atMs }) => atMs) });
+  const strip = $derived(figure && { ...finishedStrip(figure), stepsMs: stage.steps.map(({ atMs }) => atMs) });
 
   function flip(): void {
     const blamed = stage.boxes.find((box) => box.kind === 'card' && hasHappened(box.listing.blame?.from, step));

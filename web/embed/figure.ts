@@ -2,7 +2,7 @@ import { extraHeight, notesHeight } from '../../core/pictures/timeline/plan-note
 import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';
 import { make } from '../../core/embedding/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import type { Stop, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
 import type { StopList } from '../../lessons/kit/element/attributes.ts';
 import { keepRoom, type PictureNeeds } from './keep-room.ts';
@@ -11,11 +11,11 @@ export interface EmbeddedFigure extends StopList {
   title: string;
   /** Shown under the figure. */
   caption?: string | null;
-  figure: Figure;
+  figure: Timeline;
   /** The lesson's page, if there is a link to it. */
   href: string | null;
   /** The knob that the reader can change, its initial value, and a function that simulates another value. */
-  turn?: FigureTurn & { value: number; attempt: (value: number) => Promise<{ figure: Figure; html: string }> };
+  turn?: FigureTurn & { value: number; attempt: (value: number) => Promise<{ figure: Timeline; html: string }> };
 }
 
 /**
@@ -124,7 +124,7 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
 /** Enough for a lane's name and a thin bar, or for the axis. */
 const leastRowPx = 36;
 
-function needsOf(figure: Figure, width: number): PictureNeeds {
+function needsOf(figure: Timeline, width: number): PictureNeeds {
   const notesPx = notesHeight(figure, { width });
   // The layout drops notes unless the lanes and their legend have plenty of room.
   const rows = Math.max(figure.lanes.length + 1, notesPx > 0 ? 8 : 4);

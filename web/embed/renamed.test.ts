@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import type { EmbeddedFigure } from './figure.ts';
 import { renamed } from './renamed.ts';
 
-const lane = (id: string, name: string): Figure['lanes'][number] => {
+const lane = (id: string, name: string): Timeline['lanes'][number] => {
   return { id, name, rows: 1, marks: [], wedges: [], stairs: [], spans: [] };
 };
-const figure: Figure = {
+const figure: Timeline = {
   endMs: 1000,
   lanes: [lane('ana', 'Ana'), lane('worker-1', 'worker 1')],
   bands: [],

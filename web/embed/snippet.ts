@@ -1,4 +1,4 @@
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { elementsOf } from '../../core/pictures/timeline/timeline-svg.ts';
 import { markupOf } from '../../core/pictures/shapes/svg.ts';
 import { escaped } from '../../core/text/escaped.ts';
@@ -11,7 +11,7 @@ import { runTitle } from '../../lessons/kit/run-title.ts';
  *
  * @param site the URL of the lessons.
  */
-export function snippetOf(run: RunAddress, figure: Figure, site: string): string {
+export function snippetOf(run: RunAddress, figure: Timeline, site: string): string {
   const picture = posterOf(figure, run.atMs ?? figure.endMs, runTitle(run.lesson, run));
   return elementCode(attributesOf(run), formatAddress(run), picture, site);
 }
@@ -63,7 +63,7 @@ const room = { width: 680, height: 440 };
  * @returns a figure as an SVG for another site. It uses only attributes, since the page may forbid styles, and colours
  * that are legible on light and dark backgrounds.
  */
-function posterOf(figure: Figure, nowMs: number, title: string): string {
+function posterOf(figure: Timeline, nowMs: number, title: string): string {
   const shapes = elementsOf(figure, { ...room, nowMs }, paintOf).map(markupOf);
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${escaped(title)}" display="block" ` +

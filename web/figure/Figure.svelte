@@ -1,13 +1,13 @@
 <!-- Draws a figure in the available space. All layout comes from `sheetOf`. -->
 <script lang="ts">
-  import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+  import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
   import { sheetOf } from '../../core/pictures/timeline/layout.ts';
   import { looks } from '../../core/pictures/shapes/looks.ts';
   import type { Room, DragGrip } from '../../core/pictures/timeline/plan.ts';
   import Shapes from './Shapes.svelte';
 
   interface Props extends Omit<Room, 'width' | 'height'> {
-    figure: Figure;
+    figure: Timeline;
     /** The accessible name. */
     title: string;
     grip?: DragGrip | undefined;

@@ -1,5 +1,5 @@
 import type { Finding } from '../../core/analysis/check/verdict.ts';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import type { DebuggedRun } from '../../core/pictures/debugger/debugged-run.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
@@ -41,10 +41,10 @@ export interface RunReplies {
   run: { kind: 'run'; run: RunResult };
   read: RunReplies['run'];
   save: { kind: 'saved'; ndjson: string };
-  draw: { kind: 'drawn'; figure: Figure };
+  draw: { kind: 'drawn'; figure: Timeline };
   check: { kind: 'checked'; seed: number; findings: ClaimFinding[] };
-  spot: { kind: 'spot'; figure: Figure; isHarmed: boolean };
-  'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
+  spot: { kind: 'spot'; figure: Timeline; isHarmed: boolean };
+  'full-size': { kind: 'part'; figure: Timeline; findings: ClaimFinding[] };
 }
 
 export type RunReply = RunReplies[RunTask['kind']];

@@ -1,6 +1,6 @@
 import { isComplete } from '../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
-import { figureOf } from '../../core/pictures/timeline/timeline-of.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
+import { timelineOf } from '../../core/pictures/timeline/timeline-of.ts';
 import type { Words } from '../../core/pictures/words/state-words.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { debuggedRun } from '../../core/pictures/debugger/debugged-run.ts';
@@ -59,7 +59,7 @@ function* atFullSize(current: Model): Generator<RunReply> {
   for (const trace of playKeeping(lesson, choicesOf(lesson, lesson.variants[0]!, knobs), keeps)) {
     const { kind, atMs = 0 } = trace.records.at(-1) ?? {};
     // There are too many actors to describe.
-    const figure = figureOf(trace, {
+    const figure = timelineOf(trace, {
       ...lesson.figure,
       words: {},
       harms: [],
@@ -94,7 +94,7 @@ export function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Act
 }
 
 /** Extends to the last event, because a reader's change can have effects after the story ends. */
-function wholeFigure(lesson: Model, trace: Trace, words: Words): Figure {
+function wholeFigure(lesson: Model, trace: Trace, words: Words): Timeline {
   // A state that begins at the very end of the axis would not be drawn.
   const endMs = (trace.records.at(-1)?.atMs ?? 0) + 1;
   const whole = draw(lesson, trace, endMs, words);

@@ -1,5 +1,5 @@
 /** Simulates the run at an address, each job in a worker of its own. All functions throw as `ask` does. */
-import type { Figure } from '../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import type { RunAddress } from '../address/address.ts';
 import { ask, nextTask } from '../worker.ts';
 import { createRunWorker, type RunReplies, type RunResult, type RunTask } from './job.ts';
@@ -21,7 +21,7 @@ export async function saveOnce(run: RunAddress): Promise<string> {
   return (await onlyReply(run, { kind: 'save', seed: run.seed })).ndjson;
 }
 
-export async function requestFigure(run: RunAddress, signal?: AbortSignal): Promise<Figure> {
+export async function requestFigure(run: RunAddress, signal?: AbortSignal): Promise<Timeline> {
   return (await onlyReply(run, { kind: 'draw', seed: run.seed }, signal)).figure;
 }
 

@@ -1,4 +1,4 @@
-import type { Figure } from '../../pictures/timeline/timeline.ts';
+import type { Timeline } from '../../pictures/timeline/timeline.ts';
 import type { Setup } from './build/setup.ts';
 import { inViewOfLoad, mayYetRecover } from './judge/excess-load.ts';
 import { harmsOf } from './judge/harms.ts';
@@ -10,7 +10,7 @@ import type { Assertion, Script } from './parse/script.ts';
 import { runUnjudged, type RunOptions, type UnjudgedRun } from './unjudged-run.ts';
 
 export interface TextRun extends JudgedScript, Partial<Pick<UnjudgedRun, 'scenario'>> {
-  figure?: Figure | undefined;
+  figure?: Timeline | undefined;
   diagnostics: readonly Diagnostic[];
 }
 

@@ -1,6 +1,6 @@
 /** No other file of the language imports this one, so a page loads the stage's code only when it shows one. */
 import { noteSentence, hasLongNames } from './unjudged-run.ts';
-import { figureOf } from '../../pictures/timeline/timeline-of.ts';
+import { timelineOf } from '../../pictures/timeline/timeline-of.ts';
 import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import type { Stage } from '../../pictures/stage/stage.ts';
 import type { Run } from '../../pictures/stage/read/run.ts';
@@ -64,7 +64,7 @@ export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | '
   const harms = harmsOf(run, setup);
   // The text's own figure may end before the run does, and a figure leaves out what happens at its very end.
   const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: run, endMs: run.endMs + 1 };
-  return { ...run, harms, actors: setup.actors, figure: figureOf(run.trace, spec) };
+  return { ...run, harms, actors: setup.actors, figure: timelineOf(run.trace, spec) };
 }
 
 /** Adds what only the text knows: its times of day, its notes and its expectations. */

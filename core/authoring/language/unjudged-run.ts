@@ -4,8 +4,8 @@ import { forReaders } from './build/picture/for-readers.ts';
 import { displayName } from './build/naming.ts';
 import { withShortNames } from './build/short-names.ts';
 import { typedInstant } from './parse/clock.ts';
-import { figureOf } from '../../pictures/timeline/timeline-of.ts';
-import type { Figure } from '../../pictures/timeline/timeline.ts';
+import { timelineOf } from '../../pictures/timeline/timeline-of.ts';
+import type { Timeline } from '../../pictures/timeline/timeline.ts';
 import type { Scenario } from '../../simulator/scenario/scenario.ts';
 import { simulate as simulateQuietly } from '../../simulator/sim/simulate.ts';
 import { traceVersion, type TraceHeader } from '../../trace/record.ts';
@@ -30,7 +30,7 @@ export interface RunOptions {
 
 export interface UnjudgedRun extends Omit<JudgedScript, 'judged'> {
   /** Without a judge, the figure shows no harm yet. */
-  draw?: (judge?: typeof harmsOf) => Figure;
+  draw?: (judge?: typeof harmsOf) => Timeline;
   /** With its faults, each at its time. */
   scenario: Scenario;
   /** For each `expect`, in order: the run to judge it on, and what that run leaves out. */
@@ -130,11 +130,11 @@ export function hasLongNames({ names, written, spellings }: Setup): boolean {
   return spellings !== undefined || [...names, written?.name ?? ''].some(({ length }) => length > 6);
 }
 
-export function drawPlayed(script: Script, played: Played, judge?: typeof harmsOf): Figure {
+export function drawPlayed(script: Script, played: Played, judge?: typeof harmsOf): Timeline {
   return annotated(forReaders(drawFigure(script, played, judge), script, played), script, played.setup);
 }
 
-function annotated(figure: Figure, { notes, settings }: Script, setup: Setup): Figure {
+function annotated(figure: Timeline, { notes, settings }: Script, setup: Setup): Timeline {
   const { clockMs } = settings;
   const names = setup.names.map((id) => displayName(id, setup.naming));
   const own = {
@@ -162,7 +162,7 @@ function drawFigure(
   { settings, notes = [] }: Script,
   { setup, run, injected, coversMs }: Played,
   judge?: typeof harmsOf,
-): Figure {
+): Timeline {
   const harms = judge?.(run, setup) ?? [];
   const spec = {
     lanes: setup.pictureLanes ?? setup.lanes,
@@ -173,8 +173,8 @@ function drawFigure(
   };
   // Any queue drains once the callers stop, which would look like a recovery.
   const fixedMs = settings.showMs ?? (setup.sources && setup.calling ? coversMs : undefined);
-  if (fixedMs !== undefined) return figureOf(run.trace, { ...spec, endMs: fixedMs });
-  const whole = figureOf(run.trace, { ...spec, harms: [] });
+  if (fixedMs !== undefined) return timelineOf(run.trace, { ...spec, endMs: fixedMs });
+  const whole = timelineOf(run.trace, { ...spec, harms: [] });
   const edges = whole.lanes.flatMap(({ spans, marks }) => [
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
     ...marks.map(({ atMs }) => atMs),
@@ -198,7 +198,7 @@ function drawFigure(
   );
   // Past the end of a run that was still busy, everybody would seem to stop.
   const knownMs = Math.min(endMs, Math.max(run.endMs, coversMs));
-  return { ...figureOf(run.trace, { ...spec, endMs: knownMs }), roundedEndMs: endMs };
+  return { ...timelineOf(run.trace, { ...spec, endMs: knownMs }), roundedEndMs: endMs };
 }
 
 /** Long enough to see that a wait outlasts any usual timeout. */

@@ -1,6 +1,6 @@
 import type { Model } from '../../../lessons/kit/model.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
-import type { Figure } from '../../pictures/timeline/timeline.ts';
+import type { Timeline } from '../../pictures/timeline/timeline.ts';
 import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import type { DrawingPainter } from '../../pictures/stage/paint/scene.ts';
 import type { Stage } from '../../pictures/stage/stage.ts';
@@ -16,7 +16,7 @@ export interface ResolvedRun {
   /** A lesson's question or outcome, or a text's verdict. */
   lead: string;
   trace: Trace;
-  figure: Figure;
+  figure: Timeline;
   /** These two are computed on the first call. */
   stage: () => Stage;
   sequence: () => Sequence;

@@ -4,7 +4,7 @@ import { endingOf, ownRequestsOf } from '../../analysis/facts/requests.ts';
 import { stepsOf, type Step } from '../../analysis/facts/steps.ts';
 import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
 import { textRun } from '../../embedding/fence/text-run.ts';
-import type { Figure } from '../../pictures/timeline/timeline.ts';
+import type { Timeline } from '../../pictures/timeline/timeline.ts';
 import { svgFile } from '../../pictures/shapes/in-page.ts';
 import { markupOf } from '../../pictures/shapes/svg.ts';
 import { cropped } from '../../pictures/sequence/excerpt.ts';
@@ -215,13 +215,13 @@ function onTestClock(played: HostedRun, notes: Notes): ResolvedRun {
   const stage = run.stage();
   // The first step only introduces the run.
   const steps = stage.steps.map((step, at) => ({ ...step, atMs: at === 0 ? 0 : shift(step.atMs) }));
-  const figure = shifted({ startMs: 0, ...run.figure }, shift) as Figure;
+  const figure = shifted({ startMs: 0, ...run.figure }, shift) as Timeline;
   // An axis of less than a second would count from its own start.
   figure.endMs = Math.max(figure.endMs, figure.startMs! + 1001);
   return { ...run, figure, stage: () => ({ ...stage, steps }), sequence: () => testSequence(played, notes) };
 }
 
-/** In a `Figure`, every number in milliseconds is an instant. */
+/** In a `Timeline`, every number in milliseconds is an instant. */
 function shifted(value: unknown, shift: (atMs: number) => number, key = ''): unknown {
   if (typeof value === 'number') return key.endsWith('Ms') ? shift(value) : value;
   if (Array.isArray(value)) return value.map((item) => shifted(item, shift));

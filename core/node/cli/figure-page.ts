@@ -1,5 +1,5 @@
 import { eventTimes } from '../../pictures/timeline/event-times.ts';
-import type { Figure } from '../../pictures/timeline/timeline.ts';
+import type { Timeline } from '../../pictures/timeline/timeline.ts';
 import { svgOf } from '../../pictures/timeline/timeline-svg.ts';
 import { escaped } from '../../text/escaped.ts';
 import { eventItem, pageOf } from '../docs/html-page.ts';
@@ -8,7 +8,7 @@ interface Page {
   title: string;
   /** The paragraph above the figure. */
   lead: string;
-  figure: Figure;
+  figure: Timeline;
   height: number;
   /** Paragraphs below the figure, in HTML. */
   notes: readonly string[];
@@ -28,7 +28,7 @@ ${events.join('\n')}
 }
 
 /** @returns a timeline's events, with times of day if it has a start time. */
-function toldEvents({ startedAtMs, told, endMs }: Figure): string[] {
+function toldEvents({ startedAtMs, told, endMs }: Timeline): string[] {
   const shown = told.filter(({ atMs }) => atMs <= endMs);
   const times =
     startedAtMs === undefined

@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import { indexWithMoments, keySteps, type NarratedIndex } from './moments.ts';
 import type { CauseIndex } from '../stage/why.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -8,7 +8,7 @@ import { stageWithCauses } from '../stage/read/stage-of.ts';
 /** What the debugger shows of a lesson, a text or an exercise. Plain data, since a worker or the build computes it. */
 export interface DebuggedRun {
   stage: Stage;
-  figure: Figure;
+  figure: Timeline;
   why: CauseIndex;
   keySteps: readonly number[];
   /** Only needed to add faults. */
@@ -16,7 +16,7 @@ export interface DebuggedRun {
 }
 
 /** @param figure the timeline to show. */
-export function debuggedRun(run: Run, figure: Figure): Required<DebuggedRun> {
+export function debuggedRun(run: Run, figure: Timeline): Required<DebuggedRun> {
   const { stage, why } = stageWithCauses(run);
   const index = indexWithMoments(run.trace, figure);
   return { stage, figure, why, keySteps: keySteps(stage.steps, index.moments), index };

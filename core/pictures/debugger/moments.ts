@@ -1,5 +1,5 @@
 import type { Trace } from '../../trace/record.ts';
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import { countUntil } from './count-until.ts';
 import type { StageStep } from '../stage/stage.ts';
 import { indexTrace, type TraceIndex } from './trace-index.ts';
@@ -18,7 +18,7 @@ export interface NarratedIndex extends TraceIndex {
   endMs: number;
 }
 
-export function indexWithMoments(trace: Trace, { told, endMs }: Figure): NarratedIndex {
+export function indexWithMoments(trace: Trace, { told, endMs }: Timeline): NarratedIndex {
   const timesMs = trace.records.map(({ atMs }) => atMs);
   const moments = told.map(({ atMs, text, decisive = false }): Moment => {
     // Figures round to whole milliseconds, and traces don't.

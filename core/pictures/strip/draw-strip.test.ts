@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { emptyLane, type Figure, type Lane, type Span } from '../timeline/timeline.ts';
+import { emptyLane, type Timeline, type Lane, type Span } from '../timeline/timeline.ts';
 import { stripShapes } from './draw-strip.ts';
-import { figureStrip } from './finished-strip.ts';
+import { finishedStrip } from './finished-strip.ts';
 import { planStrip } from './plan-strip.ts';
 
 const laptop = { width: 775, height: 178 };
 const phone = { width: 336, height: 96 };
 const span = (fromMs: number, toMs: number, says: string): Span => ({ fromMs, toMs, says, look: 'bar', tone: 'holds' });
 const lane = (name: string, ...spans: Span[]): Lane => ({ ...emptyLane, id: name, name, spans });
-const figure: Figure = {
+const figure: Timeline = {
   endMs: 10_000,
   lanes: [
     lane('Ana', span(0, 10_000, 'believes')),
@@ -22,7 +22,7 @@ const figure: Figure = {
 };
 
 function drawn(seenMs: number, size = laptop) {
-  const plan = planStrip({ ...figureStrip(figure), seenMs }, size, { label: 'Ana is frozen', height: 30 });
+  const plan = planStrip({ ...finishedStrip(figure), seenMs }, size, { label: 'Ana is frozen', height: 30 });
   const shapes = stripShapes(plan);
   const texts = new Map(shapes.flatMap((shape) => (shape.is === 'text' ? [[shape.text, shape.x]] : [])));
   return { plan, texts, hasArrow: shapes.some(({ look }) => look.includes('harm')) };
@@ -44,8 +44,8 @@ test('a phone has room for the fault and the first three lanes, under short name
   expect(names).toEqual(['Ana', 'Bo', 'Report']);
 });
 
-function textsOf(lanes: Lane[], more: Partial<Figure> = {}): string[] {
-  const shapes = stripShapes(planStrip(figureStrip({ ...figure, lanes, ...more }), laptop));
+function textsOf(lanes: Lane[], more: Partial<Timeline> = {}): string[] {
+  const shapes = stripShapes(planStrip(finishedStrip({ ...figure, lanes, ...more }), laptop));
   return shapes.flatMap((shape) => (shape.is === 'text' ? shape.text : []));
 }
 

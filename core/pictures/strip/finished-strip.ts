@@ -1,26 +1,26 @@
 import { max } from 'd3-array';
 import { axisOf } from '../timeline/axis.ts';
 import { toneOf } from '../timeline/draw-spans.ts';
-import type { Figure, Lane, Span } from '../timeline/timeline.ts';
+import type { Timeline, Lane, Span } from '../timeline/timeline.ts';
 import { shortName, type Strip, type StripBar, type StripRow } from './strip.ts';
 
 /** In a lane with more, no mark is decisive. */
 const mostLargeMarks = 3;
 
 /** @returns the strip of a finished run, seen to its end. */
-export function figureStrip(figure: Figure): Strip {
-  const { fromMs, toMs, startedAtMs } = axisOf(figure, 0, 0);
+export function finishedStrip(timeline: Timeline): Strip {
+  const { fromMs, toMs, startedAtMs } = axisOf(timeline, 0, 0);
   return {
     period: { fromMs, toMs, startedAtMs },
     seenMs: toMs,
-    rows: figure.lanes.map((lane) => rowOf(lane, figure)),
-    arrows: figure.arrows,
+    rows: timeline.lanes.map((lane) => rowOf(lane, timeline)),
+    arrows: timeline.arrows,
   };
 }
 
 function rowOf(
   { id, name, rows, spans, marks, stairs, limit, cells }: Lane,
-  { keepsNames, scale = 1 }: Figure,
+  { keepsNames, scale = 1 }: Timeline,
 ): StripRow {
   const head = { id, name, short: keepsNames ? name : shortName(name) };
   if (cells) return { ...head, kind: 'cells', cells };

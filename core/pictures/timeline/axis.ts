@@ -1,5 +1,5 @@
 import { formatTimeOfDay } from '../../text/duration.ts';
-import type { Figure } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 
 /** A linear time axis: no stretch is compressed. */
 export interface Axis {
@@ -11,7 +11,7 @@ export interface Axis {
 }
 
 export function axisOf(
-  { startMs = 0, endMs, clockMs, startedAtMs = clockMs }: Figure,
+  { startMs = 0, endMs, clockMs, startedAtMs = clockMs }: Timeline,
   left: number,
   right: number,
   besideMs = 0,

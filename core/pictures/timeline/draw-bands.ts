@@ -1,11 +1,11 @@
 import { formatRoughDuration } from '../../text/duration.ts';
-import type { Band, Figure } from './timeline.ts';
+import type { Band, Timeline } from './timeline.ts';
 import { type Box, isInside, touch, smallest } from '../shapes/shape.ts';
 import { type Canvas, line, rect, textBox, type TextAnchor } from '../shapes/canvas.ts';
 import { lanePosition, write, mention, x, type Sheet, type TextStyle } from './sheet.ts';
 
 /** Bands between two lanes: amber by default, and vermilion once they do harm. One that lasts to the end stays open. */
-export function drawBands(sheet: Sheet, { bands, endMs }: Figure): void {
+export function drawBands(sheet: Sheet, { bands, endMs }: Timeline): void {
   for (const band of bands) {
     const box = bandBox(sheet, band);
     if (!box) continue;
@@ -30,13 +30,13 @@ interface BandLabel {
   isHarm: boolean;
   /** The longest first. */
   texts: string[];
-  /** None for a band that is still open, where it would only measure the figure. */
+  /** None for a band that is still open, where it would only measure the timeline. */
   duration: string | undefined;
   style: TextStyle;
 }
 
-/** A band is the point of its figure, so one of each kind is named even where that takes crossing lines. */
-export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
+/** A band is the point of its timeline, so one of each kind is named even where that takes crossing lines. */
+export function nameBands(sheet: Sheet, { bands, endMs }: Timeline): void {
   const labels = bands.flatMap((band) => labelOf(sheet, band, endMs) ?? []);
   const named = labels.filter((label) => {
     const written = writeInClear(sheet, label, bands);

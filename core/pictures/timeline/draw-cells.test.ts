@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Figure, Lane } from './timeline.ts';
+import type { Timeline, Lane } from './timeline.ts';
 import { shapesOf } from './layout.ts';
 import type { Room } from './plan.ts';
 import type { Shape } from '../shapes/shape.ts';
@@ -20,7 +20,7 @@ const tries: Lane = {
   },
 };
 const counts: Lane = { ...lane, id: 'count', name: 'Count', stairs: [{ atMs: 1010, count: 9 }] };
-const figure: Figure = { startMs: 1000, endMs: 1100, lanes: [tries, counts], bands: [], arrows: [], told: [] };
+const figure: Timeline = { startMs: 1000, endMs: 1100, lanes: [tries, counts], bands: [], arrows: [], told: [] };
 
 const isCells = (shape: Shape) => shape.is === 'path' && /^(fill|pale|band) /.test(shape.look);
 

@@ -132,7 +132,7 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
   });
 }
 
-/** The height of one step, shared with a neighbouring figure that counts the same thing, so that the two can be compared. */
+/** The height of one step, shared with a neighbouring timeline that counts the same thing, so that the two can be compared. */
 function unitOf({ plan, room }: Sheet, { id, stairs, limit, counts }: Lane): number {
   const height = Math.max(0, plan.stairs - (room.isCard ? 4 : 24));
   const beside = room.beside?.lanes.find((lane) => lane.id === id && lane.counts === counts)?.stairs ?? [];

@@ -1,5 +1,5 @@
 import { formatRoughDuration } from '../../text/duration.ts';
-import type { Figure } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 import { type LanePosition, labelSize } from './plan.ts';
 import { type Box, textWidth } from '../shapes/shape.ts';
 import { type Canvas, line } from '../shapes/canvas.ts';
@@ -8,7 +8,7 @@ import { keepClear, type Sheet, spotsAlong, write, mention, x } from './sheet.ts
 const bracketHeight = 6;
 
 /** A fault is a bracket above its lane, for as long as it lasts. The bracket stays open until the fault is over. */
-export function drawFaults(sheet: Sheet, { lane, y }: LanePosition, { endMs }: Figure): void {
+export function drawFaults(sheet: Sheet, { lane, y }: LanePosition, { endMs }: Timeline): void {
   for (const { fromMs, toMs } of lane.faults ?? []) {
     if (fromMs >= sheet.nowMs) continue;
     const left = x(sheet, fromMs);
@@ -23,7 +23,7 @@ function drawBracket(canvas: Canvas, { x: left, y, width, height }: Box, isClose
   line(canvas, 'line ink', [left, y + height], [left, y], [left + width, y], [left + width, isClosed ? y + height : y]);
 }
 
-export function nameFaults(sheet: Sheet, place: LanePosition, { endMs }: Figure): void {
+export function nameFaults(sheet: Sheet, place: LanePosition, { endMs }: Timeline): void {
   for (const { fromMs, toMs, label, short } of place.lane.faults ?? []) {
     if (fromMs >= sheet.nowMs) continue;
     const length = toMs <= sheet.nowMs && toMs < endMs ? ` for ${formatRoughDuration(toMs - fromMs)}` : '';

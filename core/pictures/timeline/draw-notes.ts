@@ -1,4 +1,4 @@
-import type { Figure } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 import { noteRows, noteSizes, type PlannedNote } from './plan-notes.ts';
 import { pinned } from '../shapes/shape.ts';
 import { type Canvas, line, placeText, rect } from '../shapes/canvas.ts';
@@ -7,15 +7,15 @@ import { x, type Sheet } from './sheet.ts';
 const { size, lineHeight, padding, gap } = noteSizes;
 
 /** Each note has a line to its time. One that is later than the axis has none. */
-export function drawFigureNotes(sheet: Sheet, figure: Figure): void {
+export function drawTimelineNotes(sheet: Sheet, timeline: Timeline): void {
   const boxes: Canvas = { shapes: [] };
-  for (const { notes, foot, bottom } of noteRows(figure, sheet.room)) {
+  for (const { notes, foot, bottom } of noteRows(timeline, sheet.room)) {
     const lefts = leftsOf(sheet, notes);
     for (const [index, { atMs, lines, width, height }] of notes.entries()) {
-      if (Math.min(atMs, figure.endMs) > sheet.nowMs) continue;
+      if (Math.min(atMs, timeline.endMs) > sheet.nowMs) continue;
       const box = { x: lefts[index]!, y: foot - height, width, height };
       const at = x(sheet, atMs);
-      if (atMs <= figure.endMs) {
+      if (atMs <= timeline.endMs) {
         const start = Math.min(Math.max(at, box.x + padding), box.x + width - padding);
         line(sheet, 'line thinly calls', [start, foot], [at, bottom - 4]);
         line(sheet, 'dashed thinly calls', [at, bottom - 4], [at, sheet.plan.bottom]);

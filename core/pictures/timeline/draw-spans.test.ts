@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyLane, type Figure, type Span } from './timeline.ts';
+import { emptyLane, type Timeline, type Span } from './timeline.ts';
 import { shapesOf } from './layout.ts';
 
 /** Forty rows, each of which ends a little later than the one above. */
@@ -7,7 +7,7 @@ const spans = Array.from({ length: 40 }, (_, row): Span => {
   return { row, fromMs: 1000, toMs: 2000 + row * 200, look: 'bar', tone: 'harm', label: 'too long', says: '' };
 });
 const lane = { ...emptyLane, id: 'calls', name: 'The calls', rows: 40, spans };
-const figure: Figure = { endMs: 10_000, lanes: [lane], bands: [], arrows: [], told: [] };
+const figure: Timeline = { endMs: 10_000, lanes: [lane], bands: [], arrows: [], told: [] };
 
 const labels = (nowMs: number) =>
   shapesOf(figure, { width: 700, height: 300, nowMs }).flatMap((shape) =>
@@ -27,7 +27,7 @@ test('it waits until there are rows under all of it, and then stays where it is'
 
 test('a span that goes on beyond the figure ends in slivers, and the first time of day says that it is UTC', () => {
   const ana: Span = { fromMs: 0, toMs: 10_000, look: 'bar', tone: 'holds', says: '', isTorn: { to: true } };
-  const one: Figure = { ...figure, startedAtMs: 0, lanes: [{ ...lane, rows: 1, spans: [ana] }] };
+  const one: Timeline = { ...figure, startedAtMs: 0, lanes: [{ ...lane, rows: 1, spans: [ana] }] };
   const shapes = shapesOf(one, { width: 700, height: 300 });
   const [whole, ...slivers] = shapes.filter((shape) => shape.is === 'rect').map(({ x, width }) => x + width);
   expect(slivers).toHaveLength(2);

@@ -18,12 +18,12 @@ export function drawSpans(sheet: Sheet, place: LanePosition): void {
   }
 }
 
-/** A figure that explains itself draws a thin span as a bar, which can carry its label. */
+/** A timeline that explains itself draws a thin span as a bar, which can carry its label. */
 export function isLine({ room }: Sheet, { look }: Span): boolean {
   return look === 'thin' && !room.explains;
 }
 
-/** Whether a figure that explains itself shows only the beginning of a span. */
+/** Whether a timeline that explains itself shows only the beginning of a span. */
 export function isGrowing({ room, nowMs, plan }: Sheet, { toMs }: Span): boolean {
   return room.explains === true && nowMs < Math.min(toMs, plan.axis.toMs);
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
-import { type Arrow, type Band, emptyLane, type Figure, type Lane, type Mark, type Span } from './timeline.ts';
+import { type Arrow, type Band, emptyLane, type Timeline, type Lane, type Mark, type Span } from './timeline.ts';
 import { shapesOf } from './layout.ts';
 import { planOf, type Room } from './plan.ts';
 import { type Box, isInside, type Shape, textWidth, touch, smallest } from '../shapes/shape.ts';
@@ -51,7 +51,7 @@ const lane = fc
     return { ...rest, spans };
   });
 
-const figure = fc.array(lane, { minLength: 1, maxLength: 5 }).chain((lanes): fc.Arbitrary<Figure> => {
+const figure = fc.array(lane, { minLength: 1, maxLength: 5 }).chain((lanes): fc.Arbitrary<Timeline> => {
   const id = fc.nat(lanes.length - 1).map(String);
   const band = fc.record({
     between: fc.tuple(id, id),
@@ -146,7 +146,7 @@ test('everything drawn is inside the space given', () => {
   );
 });
 
-const report: Figure = {
+const report: Timeline = {
   endMs: 20_000,
   bands: [],
   arrows: [],
@@ -195,7 +195,7 @@ test('a band’s label takes priority over a countdown’s', () => {
   const lanes = ['ana', 'bo'].map((id): Lane => {
     return { id, name: id, rows: 1, marks: [], stairs: [], spans: id === 'ana' ? [bar] : [], wedges };
   });
-  const figure: Figure = { endMs: 20_000, lanes, arrows: [], told: [], bands: [] };
+  const figure: Timeline = { endMs: 20_000, lanes, arrows: [], told: [], bands: [] };
   const wordsWith = (bands: Band[]) =>
     textsOf(shapesOf({ ...figure, bands }, { width: 330, height: 130 })).map(({ text }) => text);
   expect(wordsWith([])).toContain('time left');
@@ -235,7 +235,7 @@ test('what is stored has its words beside an arrow that crosses it', () => {
 });
 
 describe('a lane that only counts', () => {
-  const counting = (count: number): Figure => {
+  const counting = (count: number): Timeline => {
     const lane = { rows: 1, spans: [], marks: [], wedges: [], stairs: [] };
     const lanes = [
       { ...lane, id: 'server', name: 'Server', stairs: [{ atMs: 5000, count }], counts: 'requests' },
@@ -278,7 +278,7 @@ describe('a lane that only counts', () => {
 
 test('the lane that is asked about gets a question mark', () => {
   const lanes = [{ ...emptyLane, id: 'ana', name: 'Ana' }];
-  const figure: Figure = { endMs: 20_000, lanes, bands: [], arrows: [], told: [] };
+  const figure: Timeline = { endMs: 20_000, lanes, bands: [], arrows: [], told: [] };
   const shapes = shapesOf(figure, { width: 330, height: 130, nowMs: 10_000, asks: 'ana' });
   expect(textsOf(shapes).map(({ text }) => text)).toContain('?');
 });

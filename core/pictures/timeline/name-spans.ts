@@ -2,7 +2,7 @@
 import { groupBy } from '../../collections/group-by.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
 import { boxOf, drawSpan, isGrowing, isLine, isSpeck, rowLookOf, toneOf } from './draw-spans.ts';
-import type { Figure, Lane, Span } from './timeline.ts';
+import type { Timeline, Lane, Span } from './timeline.ts';
 import { type LanePosition, labelSize } from './plan.ts';
 import { writeInOneOrTwoLines } from './two-lines.ts';
 import { type Box, textWidth, touch, smallest } from '../shapes/shape.ts';
@@ -24,7 +24,7 @@ export interface SpanLabel {
 const timedFromMs = 500;
 
 /** Writes the labels that fit on their bars. @returns all the lane's labels, for `nameLeftOverSpans`. */
-export function nameSpans(sheet: Sheet, place: LanePosition, { endMs }: Figure): SpanLabel[] {
+export function nameSpans(sheet: Sheet, place: LanePosition, { endMs }: Timeline): SpanLabel[] {
   if (place.lane.rows > 1) {
     nameRows(sheet, place);
     return [];

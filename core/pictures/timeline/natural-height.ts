@@ -1,4 +1,4 @@
-import type { Figure, Lane } from './timeline.ts';
+import type { Timeline, Lane } from './timeline.ts';
 import { notesHeight } from './plan-notes.ts';
 import { faultHeight, planOf } from './plan.ts';
 
@@ -7,13 +7,13 @@ const bandLabelHeight = 18;
 /** Arrows between two lanes need some length. */
 const leastLanesHeight = 190;
 
-/** @returns the height at which all of a figure's lanes have room for their labels. A legend needs more. */
-export function naturalHeight(figure: Figure, width: number): number {
-  const { isWide } = planOf(figure, { width, height: 0 });
+/** @returns the height at which all of a timeline's lanes have room for their labels. A legend needs more. */
+export function naturalHeight(timeline: Timeline, width: number): number {
+  const { isWide } = planOf(timeline, { width, height: 0 });
   const nameHeight = isWide ? 0 : 20;
-  const lanes = figure.lanes.reduce((sum, lane) => sum + laneHeight(lane) + nameHeight, 0);
-  const bands = figure.bands.length > 0 ? bandLabelHeight : 0;
-  return notesHeight(figure, { width }) + Math.max(lanes + bands, leastLanesHeight) + axisHeight;
+  const lanes = timeline.lanes.reduce((sum, lane) => sum + laneHeight(lane) + nameHeight, 0);
+  const bands = timeline.bands.length > 0 ? bandLabelHeight : 0;
+  return notesHeight(timeline, { width }) + Math.max(lanes + bands, leastLanesHeight) + axisHeight;
 }
 
 function laneHeight({ rows, cells, stairs, wedges, faults }: Lane): number {

@@ -1,5 +1,5 @@
 import { withUnbrokenTimes } from '../../text/count.ts';
-import type { Figure } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 import { breakLine, textWidth, wrapLines } from '../shapes/shape.ts';
 
 type NoteRoom = { width: number; height?: number; isCard?: boolean };
@@ -25,7 +25,7 @@ interface RowOfNotes {
   bottom: number;
 }
 
-export function noteRows({ notes = [] }: Figure, { width, height = Infinity, isCard }: NoteRoom): RowOfNotes[] {
+export function noteRows({ notes = [] }: Timeline, { width, height = Infinity, isCard }: NoteRoom): RowOfNotes[] {
   const rowCount = Math.ceil(notes.length / Math.max(1, Math.floor(width / (leastWidth + gap))));
   const perRow = Math.ceil(notes.length / rowCount);
   const room = (width + gap) / perRow - gap - 2 * padding;
@@ -39,7 +39,7 @@ export function noteRows({ notes = [] }: Figure, { width, height = Infinity, isC
   return rows.filter((row) => !isCard && row.bottom <= height - leastLanesHeight);
 }
 
-function planned({ atMs, text }: NonNullable<Figure['notes']>[number], room: number): PlannedNote {
+function planned({ atMs, text }: NonNullable<Timeline['notes']>[number], room: number): PlannedNote {
   const lines = wrapLines(withUnbrokenTimes(text), room, size, false)
     .flatMap((words) => breakLine(words, room, size))
     .map((words) => words.replaceAll('\u00a0', ' '));
@@ -49,12 +49,12 @@ function planned({ atMs, text }: NonNullable<Figure['notes']>[number], room: num
 
 const extraLaneHeight = 56;
 
-/** @returns what a text's notes and extra lanes add to the usual height of a figure. */
-export function extraHeight(figure: Figure, room: NoteRoom): number {
-  return notesHeight(figure, room) + extraLaneHeight * figure.lanes.filter(({ qualifier }) => qualifier).length;
+/** @returns what a text's notes and extra lanes add to the usual height of a timeline. */
+export function extraHeight(timeline: Timeline, room: NoteRoom): number {
+  return notesHeight(timeline, room) + extraLaneHeight * timeline.lanes.filter(({ qualifier }) => qualifier).length;
 }
 
-/** @returns how much of a room's height a figure's notes take. */
-export function notesHeight(figure: Figure, room: NoteRoom): number {
-  return noteRows(figure, room).at(-1)?.bottom ?? 0;
+/** @returns how much of a room's height a timeline's notes take. */
+export function notesHeight(timeline: Timeline, room: NoteRoom): number {
+  return noteRows(timeline, room).at(-1)?.bottom ?? 0;
 }

@@ -1,16 +1,16 @@
 import { notesHeight } from './plan-notes.ts';
 import { axisOf, type Axis } from './axis.ts';
-import type { Figure, Lane, Span } from './timeline.ts';
+import type { Timeline, Lane, Span } from './timeline.ts';
 import { textWidth, smallest } from '../shapes/shape.ts';
 
-/** The space available to a figure, and what to show in it. */
+/** The space available to a timeline, and what to show in it. */
 export interface Room {
   width: number;
   height: number;
   /** Draws the run up to here; all of it by default. */
   nowMs?: number;
-  /** Another figure, above or below this one, whose axis must line up with this one's. */
-  beside?: Figure;
+  /** Another timeline, above or below this one, whose axis must line up with this one's. */
+  beside?: Timeline;
   /** Leaves out all text, as on a card. */
   isCard?: boolean;
   /** Shows a line at `nowMs` with the time on it, and each lane's current status beside its name. */
@@ -41,7 +41,7 @@ export interface LanePosition {
   faultRoom?: number;
 }
 
-export interface FigureGeometry {
+export interface TimelineGeometry {
   places: readonly LanePosition[];
   axis: Axis;
   /** The vertical extent of the lanes. */
@@ -60,23 +60,23 @@ const wideFrom = 560;
 /** The thickness of a waiter's line, as a fraction of a bar. */
 export const thinPart = 0.36;
 
-export function labelSize({ plan, room }: { plan: FigureGeometry; room: Room }, { height }: LanePosition): number {
+export function labelSize({ plan, room }: { plan: TimelineGeometry; room: Room }, { height }: LanePosition): number {
   return height >= 24 && plan.isWide && !room.explains ? 14 : smallest;
 }
 
-export function planOf(figure: Figure, room: Room): FigureGeometry {
+export function planOf(timeline: Timeline, room: Room): TimelineGeometry {
   const { width, height, beside, isCard = false, showsNow = false, explains = false } = room;
-  const lanes = [...figure.lanes, ...(beside?.lanes ?? [])];
-  const hasLongName = figure.keepsNames && lanes.some(({ name }) => textWidth(name, 17, true) > width * 0.3);
+  const lanes = [...timeline.lanes, ...(beside?.lanes ?? [])];
+  const hasLongName = timeline.keepsNames && lanes.some(({ name }) => textWidth(name, 17, true) > width * 0.3);
   const isWide = !isCard && width >= wideFrom && !hasLongName;
   const nameSize = width >= 700 ? 17 : isWide ? 15 : 14;
   const left = isWide ? columnOf(lanes, nameSize, room) : isCard ? 0 : 1;
   const hasPill = showsNow || room.grip !== undefined;
   const bottom = height - (isCard ? 1 : 22);
   const nameRoom = isWide || isCard ? 0 : nameSize + 6;
-  const grids = gridPlaces(figure.lanes, bottom, nameRoom, isCard);
-  const timed = figure.lanes.filter(({ cells }) => !cells);
-  const top = (grids.at(-1)?.bottom ?? notesHeight(figure, room)) + (isCard ? 1 : hasPill ? 34 : 4);
+  const grids = gridPlaces(timeline.lanes, bottom, nameRoom, isCard);
+  const timed = timeline.lanes.filter(({ cells }) => !cells);
+  const top = (grids.at(-1)?.bottom ?? notesHeight(timeline, room)) + (isCard ? 1 : hasPill ? 34 : 4);
   const sizes = countSizes(timed, bottom - top, isCard ? 5 : isWide ? 11 : 7);
   return {
     top,
@@ -84,7 +84,7 @@ export function planOf(figure: Figure, room: Room): FigureGeometry {
     isWide,
     nameSize,
     ...sizes,
-    axis: axisOf(figure, left, width - 1, beside?.endMs),
+    axis: axisOf(timeline, left, width - 1, beside?.endMs),
     places: [...grids, ...placesOf(timed, { top, bottom, nameRoom, isCard, explains, ...sizes })],
   };
 }
@@ -111,7 +111,7 @@ function columnOf(lanes: readonly Lane[], size: number, { width, showsNow, expla
 }
 
 /** Wedges and stairs get at most half of the height, however many there are, unless stairs are all there is. */
-function countSizes(lanes: readonly Lane[], height: number, wedge: number): Pick<FigureGeometry, 'wedge' | 'stairs'> {
+function countSizes(lanes: readonly Lane[], height: number, wedge: number): Pick<TimelineGeometry, 'wedge' | 'stairs'> {
   const wedges = lanes.filter((lane) => lane.wedges.length > 0).length;
   const flights = lanes.filter((lane) => lane.stairs.length > 0).length;
   const part = lanes.every(isOnlyCount) ? 0.9 : 0.28;
@@ -122,7 +122,7 @@ function countSizes(lanes: readonly Lane[], height: number, wedge: number): Pick
 /** The room a wedge needs under its lane, including the gap above it, as a multiple of its thickness. */
 const wedgeRoom = 1.4;
 
-interface Sizes extends Pick<FigureGeometry, 'top' | 'bottom' | 'wedge' | 'stairs'> {
+interface Sizes extends Pick<TimelineGeometry, 'top' | 'bottom' | 'wedge' | 'stairs'> {
   nameRoom: number;
   isCard: boolean;
   explains: boolean;

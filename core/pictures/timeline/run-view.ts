@@ -9,7 +9,7 @@ import type { Trace } from '../../trace/record.ts';
 export interface RunView extends Naming {
   trace: Trace;
   words: Words;
-  /** Where the figure ends. Anything later in a lane is left out. */
+  /** Where the timeline ends. Anything later in a lane is left out. */
   endMs: number;
 }
 

@@ -1,11 +1,11 @@
 import { xOf } from './axis.ts';
 import { type Canvas, type Mention, placeText, type Point, rect, type TextAnchor, textBox } from '../shapes/canvas.ts';
-import type { LanePosition, FigureGeometry, Room } from './plan.ts';
+import type { LanePosition, TimelineGeometry, Room } from './plan.ts';
 import { type Box, isInside, touch } from '../shapes/shape.ts';
 
-/** A figure under construction: its shapes so far, and the areas closed to text. */
+/** A timeline under construction: its shapes so far, and the areas closed to text. */
 export interface Sheet extends Canvas {
-  plan: FigureGeometry;
+  plan: TimelineGeometry;
   room: Room;
   nowMs: number;
   /** Bars: only a bar's own label may overlap it. */
@@ -27,7 +27,7 @@ export function mention(sheet: Sheet, mentioned: Mention): void {
 export interface TextStyle {
   size: number;
   look: string;
-  /** The box it must fit in; the whole figure by default. */
+  /** The box it must fit in; the whole timeline by default. */
   within?: Box;
   /** It goes on a bar, which other texts may not. */
   isOnBar?: boolean;
@@ -52,7 +52,7 @@ export function write(
     for (const [x, y, anchor = 'start'] of spots) {
       const box = textBox(text, x, y, size, anchor, /strong/.test(look));
       const isFree = ![...sheet.taken, ...(isName ? [] : sheet.lines)].some((other) => touch(box, other));
-      // A figure that explains itself pins the widths of its texts.
+      // A timeline that explains itself pins the widths of its texts.
       const pinnedTo = explains ? box : undefined;
       const fits = hasRoom(box, anchor, { x: 0, y: 0, width, height }, within ?? pinnedTo);
       if (!fits || !isFree || (!isOnBar && sheet.bars.some((bar) => touch(box, bar)))) continue;
@@ -69,11 +69,11 @@ export function write(
 }
 
 /** Whether it stays clear even in DejaVu, which is a fifth wider. A text with a box to fit in gets no such margin. */
-function hasRoom(box: Box, anchor: string, figure: Box, within?: Box): boolean {
-  if (within) return isInside(box, within) && isInside(box, figure);
+function hasRoom(box: Box, anchor: string, timeline: Box, within?: Box): boolean {
+  if (within) return isInside(box, within) && isInside(box, timeline);
   const more = 0.2 * box.width;
   const toTheLeft = anchor === 'end' ? more : anchor === 'middle' ? more / 2 : 0;
-  return isInside({ ...box, x: box.x - toTheLeft, width: box.width + more }, figure);
+  return isInside({ ...box, x: box.x - toTheLeft, width: box.width + more }, timeline);
 }
 
 /** Leaves a gap on both sides of a label, so that the next one doesn't read as part of it. */

@@ -1,4 +1,4 @@
-/** Colours a figure by the harms of its run. A lane only says where harm would show; the judge says whether there is any. */
+/** Colours a timeline by the harms of its run. A lane only says where harm would show; the judge says whether there is any. */
 
 import type { Harm } from '../../analysis/check/harm.ts';
 import { type Arrow, type Band, type Lane, type Tone, emptyLane } from './timeline.ts';
@@ -23,7 +23,7 @@ export function showHarms({ lanes, arrows, bands }: Parts, harms: readonly Harm[
   const [first] = harms;
   const isShown = parts.lanes.some(hasHarmTone) || parts.bands.some((band) => band.harmsFromMs !== undefined);
   if (!first || isShown) return parts;
-  // What never happens is known only at the end, which may lie beyond the figure's.
+  // What never happens is known only at the end, which may lie beyond the timeline's.
   const atMs = first.kind === 'never' ? Math.min(first.atMs, endMs) : first.atMs;
   return atMs > endMs ? parts : { ...parts, lanes: withMark(parts.lanes, first, atMs) };
 }

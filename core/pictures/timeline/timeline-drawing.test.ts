@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Figure } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 import { timelineDrawing } from './timeline-drawing.ts';
 import { type DrawingSize, svgInPage } from '../shapes/in-page.ts';
 import { paintOf, type Theme } from '../shapes/colours.ts';
 import { markupOf } from '../shapes/svg.ts';
 
-const figure: Figure = {
+const figure: Timeline = {
   endMs: 10_000,
   lanes: [
     {

@@ -15,12 +15,12 @@ import { stored } from './lanes/stored.ts';
 import { callers } from './lanes/callers.ts';
 import { byHand } from '../fixtures/by-hand.ts';
 import { burstRun } from '../fixtures/lock-run.ts';
-import { figureOf, describeEvents } from './timeline-of.ts';
-import { emptyLane, type Figure, type Lane } from './timeline.ts';
+import { timelineOf, describeEvents } from './timeline-of.ts';
+import { emptyLane, type Timeline, type Lane } from './timeline.ts';
 
-function draw([trace, words]: [Trace, Words]): Figure {
+function draw([trace, words]: [Trace, Words]): Timeline {
   const lanes = [lock('The lock'), beliefs('ana'), beliefs('bo'), stored('report', 'The report', 'numbers')];
-  return figureOf(trace, {
+  return timelineOf(trace, {
     harms: lateWriteHarms(writesOf(trace)),
     lanes,
     words,
@@ -30,7 +30,7 @@ function draw([trace, words]: [Trace, Words]): Figure {
 }
 
 /** A lane as a line of text: `12.0–21.1 ground Bo’s`, in seconds. */
-function lane({ lanes }: Figure, id: string): string[] {
+function lane({ lanes }: Timeline, id: string): string[] {
   const s = (ms: number) => (ms / 1000).toFixed(1);
   const { spans = [] } = lanes.find((lane) => lane.id === id) ?? {};
   return spans.map(({ fromMs, toMs, look, tone, wrong, label, number }) =>
@@ -128,14 +128,14 @@ test('a figure is a few kB', () => {
   expect(JSON.stringify(frozen).length).toBeLessThan(4000);
 });
 
-const lines = ({ told }: Pick<Figure, 'told'>) =>
+const lines = ({ told }: Pick<Timeline, 'told'>) =>
   told.map(({ atMs, text, decisive }) => `${atMs} ${decisive ? '! ' : ''}${text}`);
 
 test('a figure’s events use its own labels, and include ZooKeeper’s decisions', () => {
   const [trace, words] = holdersRun();
   const lanes = [lock('The lock'), beliefs('ana'), beliefs('bo'), stored('report', 'The report', 'numbers')];
   const bands = [bothHold(['ana', 'bo'], 'both think they hold it', 'two')];
-  expect(lines(figureOf(trace, { harms: lateWriteHarms(writesOf(trace)), lanes, bands, words }))).toEqual([
+  expect(lines(timelineOf(trace, { harms: lateWriteHarms(writesOf(trace)), lanes, bands, words }))).toEqual([
     '0 The report: empty.',
     '200 Ana: asks for the lock.',
     '259 The lock: Ana’s.',
@@ -159,7 +159,7 @@ test('a figure’s events use its own labels, and include ZooKeeper’s decision
 
 test('in a stack, only the first row to reach a state is reported', () => {
   const lanes = [callers('callers', 'The callers')];
-  expect(lines(figureOf(burstRun(), { harms: harmThroughout, lanes, words: byHand }))).toEqual([
+  expect(lines(timelineOf(burstRun(), { harms: harmThroughout, lanes, words: byHand }))).toEqual([
     '0 The callers: one waits.',
     '10 The callers: one is served.',
     '20 ! The callers: 1 refused call.',

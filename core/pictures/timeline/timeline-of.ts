@@ -5,14 +5,14 @@ import type { Words } from '../words/state-words.ts';
 import { headingOf, type Naming, plainNaming } from '../../text/names.ts';
 import { worldEvents } from './world-events.ts';
 import { breakNotes, laneFaultsOf, partitionNotes } from './faults.ts';
-import { emptyLane, type Figure, type Lane, type Span } from './timeline.ts';
+import { emptyLane, type Timeline, type Lane, type Span } from './timeline.ts';
 import { type BandOf, type LaneOf, viewOf } from './run-view.ts';
 import { showHarms } from './show-harms.ts';
 import { laneUntil } from './spans.ts';
 import { counted } from '../../text/count.ts';
 
-/** What a lesson's figures show of its runs. */
-export interface FigureSpec {
+/** What a lesson's timelines show of its runs. */
+export interface TimelineSpec {
   lanes: readonly LaneOf[];
   bands?: readonly BandOf[];
   words: Words;
@@ -23,10 +23,10 @@ export interface FigureSpec {
   endMs?: number;
 }
 
-export function figureOf(
+export function timelineOf(
   trace: Trace,
-  { lanes, bands = [], words, harms, naming, startMs, endMs }: FigureSpec,
-): Figure {
+  { lanes, bands = [], words, harms, naming, startMs, endMs }: TimelineSpec,
+): Timeline {
   const run = viewOf(trace, words, naming, endMs);
   const built = lanes.flatMap((lane) => lane(run) ?? []);
   const arrows = built.flatMap((lane) => lane.arrows ?? []).filter(({ sentMs }) => sentMs < run.endMs);
@@ -43,20 +43,20 @@ export function figureOf(
     .map((band) => ({ ...band, toMs: Math.min(band.toMs, run.endMs) }));
   const laneIds = clipped.map(({ id }) => id);
   const more = worldEvents(trace, laneIds, run);
-  const figure = {
+  const timeline = {
     startMs,
     endMs: run.endMs,
     ...showHarms({ lanes: clipped, bands: conflicts, arrows }, harms, run.endMs),
   };
-  const noted = figure.lanes.map((lane) => ({
+  const noted = timeline.lanes.map((lane) => ({
     ...lane,
     notes: [...partitionNotes(run, lane.id), ...(lane.notes ?? [])],
   }));
-  const events = describeEvents({ ...figure, lanes: noted }, more, run).filter(
+  const events = describeEvents({ ...timeline, lanes: noted }, more, run).filter(
     ({ atMs }) => atMs >= (startMs ?? 0) && atMs <= run.endMs,
   );
-  const headed = figure.lanes.map((lane) => ({ ...lane, ...headingOf(lane.name, run) }));
-  return rounded({ ...figure, lanes: headed, told: events } satisfies Figure) as Figure;
+  const headed = timeline.lanes.map((lane) => ({ ...lane, ...headingOf(lane.name, run) }));
+  return rounded({ ...timeline, lanes: headed, told: events } satisfies Timeline) as Timeline;
 }
 
 /**
@@ -76,27 +76,27 @@ function rounded(value: unknown, scale = 1): unknown {
   return copy;
 }
 
-type FigureEvent = Figure['told'][number];
+type TimelineEvent = Timeline['told'][number];
 
 /**
- * Describes a figure as a list of events, for the event list and for screen readers.
+ * Describes a timeline as a list of events, for the event list and for screen readers.
  *
- * @param more events that the figure doesn’t draw.
+ * @param more events that the timeline doesn’t draw.
  */
 export function describeEvents(
-  { lanes, bands, arrows, endMs }: Omit<Figure, 'told'>,
-  more: readonly FigureEvent[],
+  { lanes, bands, arrows, endMs }: Omit<Timeline, 'told'>,
+  more: readonly TimelineEvent[],
   naming = plainNaming,
-): FigureEvent[] {
+): TimelineEvent[] {
   const conflicts = bands.map(({ fromMs: atMs, label }) => ({ atMs, text: label, decisive: true }));
-  const harms = arrows.flatMap(({ from, sentMs, arrivedMs, tone, label }): FigureEvent[] => {
+  const harms = arrows.flatMap(({ from, sentMs, arrivedMs, tone, label }): TimelineEvent[] => {
     const sender = lanes.find(({ id }) => id === from);
     const isReported = tone === 'harm' && sender && label && arrivedMs !== null;
     return isReported ? [{ atMs: Math.max(sentMs, arrivedMs), text: `${sender.name}: ${label}`, decisive: true }] : [];
   });
   const shown = lanes.flatMap((lane) => describeLane(lane, endMs));
   const all = [...more, ...harms, ...shown, ...conflicts].sort((a, b) => a.atMs - b.atMs);
-  const events: FigureEvent[] = [];
+  const events: TimelineEvent[] = [];
   for (const { atMs: exactMs, text, decisive } of all) {
     const [atMs, last, status] = [Math.round(exactMs), events.at(-1), sentence(text, naming)];
     if (last?.atMs !== atMs) events.push({ atMs, text: status, ...(decisive && { decisive }) });
@@ -105,7 +105,7 @@ export function describeEvents(
   return events;
 }
 
-function describeLane(lane: Lane, endMs: number): FigureEvent[] {
+function describeLane(lane: Lane, endMs: number): TimelineEvent[] {
   const { name, notes = [] } = lane;
   const noteEvents = notes.map(({ atMs, text }) => ({ atMs, text, decisive: true }));
   const countsMarks = lane.counts && lane.marks.some(({ look }) => look !== 'stop');
@@ -115,7 +115,7 @@ function describeLane(lane: Lane, endMs: number): FigureEvent[] {
 }
 
 /** An event is decisive when, for the first time, something is held, frozen, over, wrong or harmful. */
-function stateEvents({ spans, marks }: Lane): FigureEvent[] {
+function stateEvents({ spans, marks }: Lane): TimelineEvent[] {
   const seen = new Set<string | undefined>([undefined]);
   const sorted = [...spans].sort((a, b) => a.fromMs - b.fromMs).filter(({ says: status }) => status !== '');
   // Within one millisecond, the last status wins.
@@ -139,7 +139,7 @@ function milestoneOf({ look, tone, wrong }: Span): string | undefined {
 }
 
 /** In a stack, only the first row to reach each state is reported. */
-function firstRowEvents({ spans }: Lane): FigureEvent[] {
+function firstRowEvents({ spans }: Lane): TimelineEvent[] {
   const sorted = [...spans].sort((a, b) => a.fromMs - b.fromMs);
   const firsts = [...groupBy(sorted, ({ says }) => says).values()].map(([first]) => first!);
   return firsts.map(({ fromMs: atMs, says: status, tone }) => {
@@ -148,10 +148,10 @@ function firstRowEvents({ spans }: Lane): FigureEvent[] {
 }
 
 /** Reports a lane's count each time it grows by half, and the total at the end. The first harmful one is decisive. */
-function countEvents(lane: Lane, endMs: number): FigureEvent[] {
+function countEvents(lane: Lane, endMs: number): TimelineEvent[] {
   const { counts, marks } = lane;
   if (!counts) return [];
-  const events: FigureEvent[] = [];
+  const events: TimelineEvent[] = [];
   let last = 0;
   const amounts = amountsOf(lane);
   for (const { atMs, count } of amounts) {

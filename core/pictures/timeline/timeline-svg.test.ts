@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Figure } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 import { looks } from '../shapes/looks.ts';
 import { allColours } from '../shapes/colours.ts';
 import { svgOf } from './timeline-svg.ts';
 
-const figure: Figure = {
+const figure: Timeline = {
   endMs: 10_000,
   lanes: [
     {

@@ -1,10 +1,10 @@
 import type { Heading } from '../../text/names.ts';
 
 /**
- * What a figure draws of a run: a few kB of plain data, computed once from the trace. One axis of time, one lane for each
+ * What a timeline draws of a run: a few kB of plain data, computed once from the trace. One axis of time, one lane for each
  * participant or stored thing, and what connects them. `layout.ts` turns it, an instant and a size into shapes.
  */
-export interface Figure {
+export interface Timeline {
   /** Where the time axis begins, in milliseconds from the start of the run; 0 by default. */
   startMs?: number;
   /** When the run began, in milliseconds since 1970; the axis then shows the time of day, in UTC. */
@@ -35,7 +35,7 @@ export interface Lane extends Heading {
   id: string;
   /** Tells an extra lane from others of its name: `of Ana`, for a session. */
   qualifier?: string;
-  /** They go with its name, if the figure explains itself and has room: `works 15 s`. */
+  /** They go with its name, if the timeline explains itself and has room: `works 15 s`. */
   settings?: string[];
   /** With more than one, the lane is a stack with a thin row per member. */
   rows: number;
@@ -92,7 +92,7 @@ export interface Span {
   tone: Tone;
   /** The belief has become false. */
   wrong?: boolean;
-  /** The text on it, or else beside it: `Bo’s numbers`. A figure that explains itself falls back on `says`. */
+  /** The text on it, or else beside it: `Bo’s numbers`. A timeline that explains itself falls back on `says`. */
   label?: string;
   /** A fallback for when the label is too long: `Bo’s`. */
   short?: string;
@@ -108,7 +108,7 @@ export interface Span {
   number?: number;
   /** What the lane's head says meanwhile: `holds the lock`. */
   says: string;
-  /** It began before what the figure shows, or continues after it: that edge is drawn as torn. */
+  /** It began before what the timeline shows, or continues after it: that edge is drawn as torn. */
   isTorn?: { from?: boolean; to?: boolean };
   /** In a stack, from 0 at the top. */
   row?: number;
@@ -152,7 +152,7 @@ export interface Band {
   tone?: Tone;
   /** When it starts to do harm; absent if it never does. */
   harmsFromMs?: number;
-  /** Its length is added, `both think they hold it for 9 s`, unless it lasts to the figure's end. */
+  /** Its length is added, `both think they hold it for 9 s`, unless it lasts to the timeline's end. */
   label: string;
   /** A fallback for when the label is too long: `two holders`. */
   short?: string;

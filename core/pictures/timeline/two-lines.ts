@@ -7,7 +7,7 @@ import { type Sheet, type TextStyle, write } from './sheet.ts';
 /** Half the distance between two lines whose boxes just don't touch. */
 const halfLeading = 8.2;
 
-/** As `write`, but a figure that explains itself breaks a text in two before it tries a shorter one. @returns the wider line's box. */
+/** As `write`, but a timeline that explains itself breaks a text in two before it tries a shorter one. @returns the wider line's box. */
 export function writeInOneOrTwoLines(
   sheet: Sheet,
   texts: readonly string[],

@@ -1,6 +1,6 @@
 import { recordsOfKind, stepsOn } from '../../analysis/facts/steps.ts';
 import type { RecordOf, Trace } from '../../trace/record.ts';
-import type { Figure } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
 import { simulatedFaults } from '../../simulator/scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
@@ -13,13 +13,13 @@ import { type Naming, plainNaming } from '../../text/names.ts';
 const shownByLanes = ['pause', 'kill', 'partition', 'disconnect', 'expire', 'cut', 'skew', 'slowDisk'];
 
 /** Captions for expired sessions, and for what happens to participants without a lane. @param shown ids of the lanes. */
-export function worldEvents(trace: Trace, shown: readonly string[], naming: Naming): Figure['told'] {
+export function worldEvents(trace: Trace, shown: readonly string[], naming: Naming): Timeline['told'] {
   const { nameOf, whoIs } = naming;
   const expiries = recordsOfKind(trace, 'session').filter(({ change }) => change === 'expired');
   const records = [...expiries, ...stepsOn(trace, 'slow'), ...recordsOfKind(trace, 'fault')].sort(
     (a, b) => a.seq - b.seq,
   );
-  return records.flatMap((record): Figure['told'] => {
+  return records.flatMap((record): Timeline['told'] => {
     const { atMs } = record;
     if (record.kind === 'session') {
       const whose = nameOf(sessionsOf(trace).owners.get(record.session) ?? 'a client');

@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import { excerptOf } from '../sequence/excerpt.ts';
 import { sequenceDrawings } from '../sequence/sequence-drawing.ts';
 import { rowsShowing, type Sequence } from '../sequence/sequence.ts';
@@ -8,7 +8,7 @@ import { askedPosition, keyStep, steppedView } from './stops.ts';
 import type { AskedTime, ViewSteps } from './view.ts';
 
 interface MessagesInput {
-  figure: Figure;
+  figure: Timeline;
   stage: Stage;
   sequence: Sequence;
 }

@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
 import { drawLegend, legendOf } from '../shapes/legend.ts';
 import { pinned } from '../shapes/shape.ts';
@@ -16,7 +16,7 @@ import type { AskedTime, ViewSteps } from './view.ts';
 import { formatList } from '../../text/sentence.ts';
 
 interface StageInput {
-  figure: Figure;
+  figure: Timeline;
   /** It has plain boxes, and a step for everything that happens. */
   stage: Stage;
   /** The same run as its lesson draws it. */

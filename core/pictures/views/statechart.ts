@@ -2,7 +2,7 @@ import type { ChartGraph } from '../statechart/chart.ts';
 import { drawChart } from '../statechart/running/draw-chart.ts';
 import { type ChartPlace, type ChartScene, describeScene, sceneOf, wordedFor } from '../statechart/running/scene.ts';
 import { machineTitle } from '../statechart/words.ts';
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../shapes/in-page.ts';
 import type { Box } from '../shapes/shape.ts';
 import { markOf } from '../stage/paint/pen.ts';
@@ -17,7 +17,7 @@ import { formatFirst } from '../../text/sentence.ts';
 import { UsageError } from '../../text/usage-error.ts';
 
 interface StatechartInput {
-  figure: Figure;
+  figure: Timeline;
   stage: Stage;
   /** These two are from `chooseMachine`. */
   machine: StageMachine;

@@ -1,13 +1,13 @@
 /** Every view of a run stops at steps of its stage. */
 import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
 import { positionAt, type StagePosition } from '../stage/paint/playback.ts';
 import type { Stage, StageStep } from '../stage/stage.ts';
 import type { AskedTime, ViewSteps } from './view.ts';
 
 export interface SteppedInput {
-  figure: Figure;
+  figure: Timeline;
   stage: { steps: readonly Pick<StageStep, 'atMs' | 'seq' | 'text'>[] };
 }
 

@@ -1,4 +1,4 @@
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
 import { positionAt } from '../stage/paint/playback.ts';
 import { askedPosition, type SteppedInput, steppedView } from './stops.ts';
@@ -9,7 +9,7 @@ interface TimelineInput extends SteppedInput {
   drawTimeline: TimelinePainter;
 }
 
-export type TimelinePainter = (figure: Figure, size: DrawingSize, nowMs: number) => PageDrawing;
+export type TimelinePainter = (figure: Timeline, size: DrawingSize, nowMs: number) => PageDrawing;
 
 /** As a share of the time axis: about a pixel. */
 const momentShare = 0.002;

@@ -1,5 +1,5 @@
 /** What the views have in common. Each takes its own input and an `AskedTime`, and returns `ViewSteps`. */
-import type { Figure } from '../timeline/timeline.ts';
+import type { Timeline } from '../timeline/timeline.ts';
 import type { DrawingSize, PageDrawing } from '../shapes/in-page.ts';
 
 /** The views of a run. A machine without a run has no name to choose. */
@@ -24,6 +24,6 @@ export interface ViewSteps {
 export type ReadyView = (at?: AskedTime) => ViewSteps;
 
 /** @returns `atMs`, or the view's end for a time that only rounding puts after it; undefined for a later time. */
-export function timeWithin(atMs: number, { roundedEndMs = 0 }: Figure, endMs: number): number | undefined {
+export function timeWithin(atMs: number, { roundedEndMs = 0 }: Timeline, endMs: number): number | undefined {
   return atMs <= Math.max(endMs, roundedEndMs) ? Math.min(atMs, endMs) : undefined;
 }

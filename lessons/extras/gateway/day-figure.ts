@@ -1,4 +1,4 @@
-import { emptyLane, type Figure, type Span } from '../../../core/pictures/timeline/timeline.ts';
+import { emptyLane, type Timeline, type Span } from '../../../core/pictures/timeline/timeline.ts';
 import type { KnobTurn } from '../../../core/simulator/scenario/decision.ts';
 import { incidents, changeText, patienceMs, type GameSetting, endMs } from './rules.ts';
 import type { Tally } from './tally.ts';
@@ -9,7 +9,7 @@ const stepMs = 5_000;
 const highest = 195;
 
 /** @returns the figure of the day so far: the orders and their outcomes, the longest wait, the model and the moves. */
-export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs = endMs): Figure {
+export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs = endMs): Timeline {
   const columns = Array.from({ length: endMs / columnMs }, () => ({ came: 0, served: 0, waiting: 0, lost: 0 }));
   const waits = Array.from({ length: endMs / stepMs }, () => 0);
   for (const { cameMs, endedMs, fate } of orders) {

@@ -1,4 +1,4 @@
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { TurnReply } from '../story/story.ts';
 
@@ -23,7 +23,7 @@ export interface FigureRun {
   id: string;
   title: string;
   knobs: Knobs;
-  figure: Figure;
+  figure: Timeline;
 }
 
 /** A point at which a figure pauses, and its caption. */

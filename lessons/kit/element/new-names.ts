@@ -1,9 +1,9 @@
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import { nameOf } from '../../../core/text/names.ts';
 
 /** Reads `names`, of an element or a fence. @throws {RangeError} for an unknown participant. */
-export function newNamesIn(names: string, figure: Figure): Map<string, string> {
+export function newNamesIn(names: string, figure: Timeline): Map<string, string> {
   const pairs = names.split(/,|\s+(?=[\w-]+=)/).flatMap((pair) => {
     const [, from = '', to = ''] = /^\s*([^=]*?)\s*=\s*(.*?)\s*$/s.exec(pair) ?? [];
     return to === '' ? [] : [[nameOf(from), to] as const];

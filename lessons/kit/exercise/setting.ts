@@ -1,6 +1,6 @@
 /** How an exercise stands on its lesson's stage. */
 
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import { whoIs } from '../../../core/text/names.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExerciseRun } from './play.ts';
@@ -14,7 +14,7 @@ export function nameIn({ staging }: Exercise, participant: string): string {
 }
 
 /** @returns those whom the timeline leaves out, because the verdict isn't about them. A crowd has no lanes by name, and stays. */
-export function bystandersOf({ people }: ExerciseRun, { lanes }: Figure): string[] {
+export function bystandersOf({ people }: ExerciseRun, { lanes }: Timeline): string[] {
   const leftOut = people.filter((who) => !lanes.some(({ id }) => id === who));
   return leftOut.length < people.length ? leftOut : [];
 }

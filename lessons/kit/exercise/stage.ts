@@ -6,7 +6,7 @@ import { builderOf } from '../../../core/pictures/drawings/builders.ts';
 import { claimsOf } from '../../../core/analysis/facts/claims.ts';
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import { viewOf } from '../../../core/pictures/timeline/run-view.ts';
 import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/pictures/stage/stage.ts';
 import { setValue } from '../../../core/pictures/stage/track.ts';
@@ -31,7 +31,7 @@ export function debuggedExercise(exercise: Exercise, run: ExerciseRun): Required
 }
 
 /** @returns the run with the boxes, the names and the pace of the lesson's other beats. @param scene the lesson's. */
-export function stageInLesson(exercise: Exercise, run: ExerciseRun, figure: Figure, scene: StoryScene): Stage {
+export function stageInLesson(exercise: Exercise, run: ExerciseRun, figure: Timeline, scene: StoryScene): Stage {
   const bystanders = bystandersOf(run, figure);
   const settledMs = Math.max(lastEventfulMs(run.trace, bystanders), exerciseHarms(run)[0]?.atMs ?? 0);
   // Where it can, the stage ends before they begin.
@@ -51,7 +51,7 @@ function pacedStage({ staging: { speed, drawingSpeed } = {} }: Exercise, run: Ru
   return drawn?.drawing ? drawn : stageOf(run, builder);
 }
 
-function stagedRun(run: ExerciseRun, figure: Figure): Run {
+function stagedRun(run: ExerciseRun, figure: Timeline): Run {
   const trace = cropped(run.trace, figure.endMs);
   const actors = withSpawned(run.actors, trace);
   return { ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run), language: 'javascript' };

@@ -2,7 +2,7 @@
 
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { expiriesOf } from '../../../core/analysis/facts/sessions.ts';
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import type { Stage } from '../../../core/pictures/stage/stage.ts';
 import type { StoryScene } from '../../../core/pictures/stage/read/cast.ts';
 import type { RunPlan } from '../../../core/analysis/search/opponent.ts';
@@ -20,7 +20,7 @@ import { exerciseFigure, lanesOf } from './views.ts';
 export interface ExerciseTake {
   plan: RunPlan;
   stage: Stage;
-  figure: Figure;
+  figure: Timeline;
   /** The proof frame. */
   until: RunMoment;
   /** Where the clock rests on its way there. */
@@ -72,7 +72,7 @@ export function exerciseTake(
   };
 }
 
-function stripOf(exercise: Exercise, run: ExerciseRun, axisMs: number): Figure {
+function stripOf(exercise: Exercise, run: ExerciseRun, axisMs: number): Timeline {
   const lanes = lanesOf(exercise, run);
   const shown = (exercise.staging?.stripLanes?.(lanes) ?? lanes).map((lane) => withOverlap(lane, run));
   return exerciseFigure({ ...exercise, lanes: () => shown }, run, axisMs);

@@ -3,8 +3,8 @@
 import { withSpawned } from '../../../core/simulator/cast/programs.ts';
 import { wordsOf } from '../../../core/pictures/timeline/lanes/words-of.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
-import { figureOf } from '../../../core/pictures/timeline/timeline-of.ts';
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import { timelineOf } from '../../../core/pictures/timeline/timeline-of.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import { type LaneOf, viewOf } from '../../../core/pictures/timeline/run-view.ts';
 import { hasHarmTone } from '../../../core/pictures/timeline/show-harms.ts';
 import { bothHold } from '../../../core/pictures/timeline/lanes/bands.ts';
@@ -17,7 +17,7 @@ import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
 
 /** @param axisMs by default, it ends soon after the last event that matters. */
-export function exerciseFigure(exercise: Exercise, run: ExerciseRun, axisMs?: number): Figure {
+export function exerciseFigure(exercise: Exercise, run: ExerciseRun, axisMs?: number): Timeline {
   const { trace, actors, people } = run;
   const harms = exerciseHarms(run);
   const lanes = lanesOf(exercise, run);
@@ -43,7 +43,7 @@ export function exerciseFigure(exercise: Exercise, run: ExerciseRun, axisMs?: nu
     ? aftermathMs(run, harm.atMs)
     : 1.25 * Math.max(lastEventfulMs(trace, leftOut), exercise.runsToEnd ? 10_000 : 1000);
   return trimmed(
-    figureOf(trace, { lanes: shown, bands, words, harms, endMs: axisMs ?? Math.min(endMsOf(trace), untilMs) }),
+    timelineOf(trace, { lanes: shown, bands, words, harms, endMs: axisMs ?? Math.min(endMsOf(trace), untilMs) }),
     run,
   );
 }
@@ -61,7 +61,7 @@ function aftermathMs({ trace, plan }: ExerciseRun, harmMs: number): number {
 }
 
 /** Drops the lanes of those who start after the figure ends, and arrows that have no lane to end in. */
-function trimmed(figure: Figure, { scene }: ExerciseRun): Figure {
+function trimmed(figure: Timeline, { scene }: ExerciseRun): Timeline {
   const lanes = figure.lanes.filter(({ id }) => (scene.starts[id] ?? 0) <= figure.endMs);
   const has = (id: string) => lanes.some((lane) => lane.id === id);
   return { ...figure, lanes, arrows: figure.arrows.filter(({ from, to }) => has(from) && has(to)) };

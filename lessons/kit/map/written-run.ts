@@ -1,5 +1,5 @@
 import { viewOf, type RunView } from '../../../core/pictures/timeline/run-view.ts';
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import type { Scenario } from '../../../core/simulator/scenario/scenario.ts';
 import { runKeys } from '../../../core/analysis/search/run-keys.ts';
 import { findMappedFault, formatFaultSentence } from '../../../core/authoring/language/parse/convert-faults.ts';
@@ -64,7 +64,7 @@ const afterwardsMs = 5000;
 /** The text of a sheet with its fault at a spot, and its result. */
 export interface WrittenRun {
   text: string;
-  figure: Figure;
+  figure: Timeline;
   isHarmed: boolean;
 }
 

@@ -1,5 +1,5 @@
 /** What compiling a lesson's beat needs, and how its words get their numbers. */
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { ExerciseTask } from '../exercise/exercise.ts';
 import type { Lesson } from '../lesson.ts';
@@ -17,7 +17,7 @@ export interface BuildServices {
   /** Markdown to HTML; `inline` omits the enclosing paragraph. */
   html: (markdown: string, form: 'blocks' | 'inline') => string;
   /** A call and every call it triggers, as HTML. @throws {RangeError} when the run doesn't have it. */
-  tree: (call: string, trace: Trace, lanes: Figure['lanes']) => string;
+  tree: (call: string, trace: Trace, lanes: Timeline['lanes']) => string;
   exercises: readonly ExerciseTask[];
   next: Pick<Model, 'id' | 'title' | 'question'>;
   /** The text of `lesson.ts`. */

@@ -1,7 +1,7 @@
 /** A lesson and its text describe the same run twice, so they are compared at many settings. */
 import { describe, expect, test } from 'vitest';
-import { figureOf } from '../../../core/pictures/timeline/timeline-of.ts';
-import type { Figure, Span } from '../../../core/pictures/timeline/timeline.ts';
+import { timelineOf } from '../../../core/pictures/timeline/timeline-of.ts';
+import type { Timeline, Span } from '../../../core/pictures/timeline/timeline.ts';
 import { run } from '../../../core/authoring/language/index.ts';
 import { stagedRunOfText } from '../../../core/authoring/language/stage.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
@@ -17,7 +17,7 @@ import { draw } from '../run.ts';
 /** The two runs draw different network delays. */
 const toleranceMs = 50;
 
-function barsOf({ lanes }: Figure, id: string, endMs: number): Span[] {
+function barsOf({ lanes }: Timeline, id: string, endMs: number): Span[] {
   const { spans } = lanes.find((lane) => lane.id === id)!;
   const visible = spans.filter(({ look, fromMs }) => look !== 'none' && fromMs < endMs);
   return visible.map((span) => ({ ...span, toMs: Math.min(span.toMs, endMs) }));
@@ -48,7 +48,7 @@ function expectSameLanes(lesson: Lesson, knobs: Knobs): void {
   expect(played.diagnostics, text).toEqual([]);
   const { endMs } = played.figure!;
   const { trace, words, harms } = stagedRunOfText(played);
-  const ofText = figureOf(trace, { lanes: played.setup!.lanes, words, harms, endMs });
+  const ofText = timelineOf(trace, { lanes: played.setup!.lanes, words, harms, endMs });
   const ofLesson = draw(lesson, runOf(lesson, baseline, lesson.seed, knobs), endMs);
   for (const lane of lesson.text!.lanes!) {
     const [id = '', idInText = id] = lane.split('=');
@@ -86,7 +86,7 @@ testSameCalls([1]);
 
 test('orphan-lock draws Bo’s empty place in ZooKeeper’s lane, and its text draws it in his own', () => {
   const lesson = findLesson(lessons, 'orphan-lock');
-  const ghostSeconds = (figure: Figure, id: string) =>
+  const ghostSeconds = (figure: Timeline, id: string) =>
     barsOf(figure, id, 30_000)
       .filter(({ look }) => look === 'ghost')
       .flatMap(({ fromMs, toMs }) => [Math.round(fromMs / 1000), Math.round(toMs / 1000)]);

@@ -1,5 +1,5 @@
 /** What chats and social networks show for a link: the tags in a page's head, and the picture. */
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import { type Shape, wrapLines } from '../../../core/pictures/shapes/shape.ts';
 import { styleRules } from '../../../core/pictures/shapes/looks.ts';
 import { paintOf } from '../../../core/pictures/shapes/colours.ts';
@@ -62,7 +62,7 @@ interface Preview {
   /** At the foot, beside the name of the site. */
   foot: string;
   /** A timeline, or a function that draws a stage. */
-  figure: Figure | ((size: StageSize) => readonly Shape[]);
+  figure: Timeline | ((size: StageSize) => readonly Shape[]);
 }
 
 export function previewSvg({ heading, foot, figure }: Preview): string {

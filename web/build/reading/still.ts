@@ -5,7 +5,7 @@ import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
 import { codeGroups } from '../../../core/pictures/stage/paint/listings/plan-code.ts';
 import { momentOf } from '../../../core/pictures/stage/paint/playback.ts';
 import { cursorShapes, stripShapes } from '../../../core/pictures/strip/draw-strip.ts';
-import { figureStrip } from '../../../core/pictures/strip/finished-strip.ts';
+import { finishedStrip } from '../../../core/pictures/strip/finished-strip.ts';
 import { planStrip } from '../../../core/pictures/strip/plan-strip.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { restingAt } from '../../../lessons/kit/source/finished/still.ts';
@@ -48,7 +48,7 @@ export function stillHtml(lesson: Lesson, block: StillBlock): Markup {
 }
 
 function timelineHtml({ figure, until }: Take): Markup[] {
-  const strip = figureStrip(figure);
+  const strip = finishedStrip(figure);
   return responsiveSvg(timelineSizes, 'The run’s timeline', (size) => {
     const plan = planStrip({ ...strip, seenMs: strip.period.toMs, restMs: until.atMs }, size);
     const rows = stripShapes(plan);

@@ -1,11 +1,11 @@
 <!-- Two runs on one time axis, with one cursor. -->
 <script lang="ts">
-  import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+  import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
   import type { Cursor } from '../../debugger/cursor.svelte.ts';
   import CursorFigure from '../../debugger/CursorFigure.svelte';
 
   interface Props {
-    figures: readonly [Figure, Figure];
+    figures: readonly [Timeline, Timeline];
     titles: readonly string[];
     cursor: Cursor;
     onstep: (isSecond: boolean) => void;

@@ -1,4 +1,4 @@
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { knobsAt, type MapPoint, onMap } from '../../../lessons/kit/map/danger-map.ts';
 import { textFragment } from '../../address/text-link.ts';
@@ -14,7 +14,7 @@ interface Selection {
 }
 
 export interface SelectedRun extends Selection {
-  figure: Figure;
+  figure: Timeline;
   isHarmed: boolean;
   /** Opens this run in Explore or as text. */
   href: string;

@@ -1,7 +1,7 @@
 import type { TextRun } from '../../../core/authoring/language/run.ts';
 import type { Untested } from '../../../core/authoring/language/judge/untested.ts';
 import type { Verdict } from '../../../core/authoring/language/judge/verdict.ts';
-import type { Figure } from '../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import type { Diagnostic } from '../../../core/authoring/language/parse/diagnostic.ts';
 import type { Assumption } from '../../../core/authoring/language/assumptions.ts';
 import type { Control } from '../../../core/authoring/language/edit/index.ts';
@@ -15,7 +15,7 @@ export interface TextAnswer {
   /** The text with all corrections, if it runs that way. */
   corrected?: string;
   /** Also present if the only diagnostics are on `expect` lines. */
-  figure?: Figure;
+  figure?: Timeline;
   verdict?: Verdict;
   /** The label of the link to the map of its fault, if that has one. */
   mapLink?: string;

@@ -8,7 +8,7 @@ import type { NamedIncident } from '../../../incidents/explain.ts';
 import { incidentSvg } from '../../../incidents/picture.ts';
 import type { ServerHistory } from '../../../incidents/read-history.ts';
 import { counted } from '../../../text/count.ts';
-import { emptyLane, type Figure, type Lane, type Span } from '../../../pictures/timeline/timeline.ts';
+import { emptyLane, type Timeline, type Lane, type Span } from '../../../pictures/timeline/timeline.ts';
 import type { Cluster } from '../serve.ts';
 import { fitsPattern } from './path-pattern.ts';
 import { trialStory, type TrialStory } from './trial-story.ts';
@@ -44,7 +44,7 @@ export function drawTrial(trial: Trial<Cluster>, { named, history }: TrialIncide
 
 const mostFaults = 3;
 
-function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Figure): Lane[] {
+function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Timeline): Lane[] {
   const faults = events.flatMap((event) => ('fault' in event ? { ...event, atMs: event.atMs - startedAtMs } : []));
   const begun = faults.filter(({ type, atMs }) => type === 'fault' && atMs >= 0 && atMs <= endMs);
   return begun.slice(-mostFaults).map(({ id, fault, atMs, lasts }) => {
@@ -64,7 +64,7 @@ function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Figure):
 /** Shows the first write without the lock, and the one that it replaced. */
 function dataLanes(
   { harmful: [harm], overwritten, isBesideReader }: TrialStory,
-  { startedAtMs = 0 }: Figure,
+  { startedAtMs = 0 }: Timeline,
   nameOf: NameOf,
 ): Lane[] {
   if (!harm) return [];

@@ -1,5 +1,5 @@
 import type { Harm } from '../../../analysis/check/harm.ts';
-import type { Figure } from '../../timeline/timeline.ts';
+import type { Timeline } from '../../timeline/timeline.ts';
 import type { RunView } from '../../timeline/run-view.ts';
 import type { Actors } from '../../../kernel/actor.ts';
 import type { StoryScene } from './cast.ts';
@@ -8,7 +8,7 @@ import type { StoryScene } from './cast.ts';
 export interface Run extends RunView {
   actors: Actors;
   /** The run's timeline, whose names, order and words the stage shares. */
-  figure: Figure;
+  figure: Timeline;
   /** The actors of the variant that this one is a remedy for. Lines of code that differ from theirs are marked. */
   baseline?: Actors;
   /** The settings that it changes from that variant, such as `Session timeout: 40 s`. */

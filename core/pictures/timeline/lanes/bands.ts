@@ -78,7 +78,7 @@ export function outage(who: string, between: [string, string]): BandOf {
 /** A lock that is free for less than this is just being handed over. */
 const soonMs = 500;
 
-/** A client waits while no client works under the lock. That is harm if it lasts to the end of the figure. */
+/** A client waits while no client works under the lock. That is harm if it lasts to the end of the timeline. */
 export function nobodyGetsIt(between: [string, string], label: string, short: string): BandOf {
   return (lanes, _harms, { endMs }) => {
     const all = lanes.flatMap(({ spans }) => spans);

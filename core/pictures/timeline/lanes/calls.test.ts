@@ -5,7 +5,7 @@ import { arrivalsMachine } from '../../../machines/workload/arrivals.ts';
 import { workerQueueMachine } from '../../../machines/tasks/worker-queue.ts';
 import { traceVersion } from '../../../trace/record.ts';
 import { byHand } from '../../fixtures/by-hand.ts';
-import { figureOf } from '../timeline-of.ts';
+import { timelineOf } from '../timeline-of.ts';
 import { queue, queueLength, callers } from './callers.ts';
 import { calls, service } from './calls.ts';
 import { harms } from './bands.ts';
@@ -38,7 +38,7 @@ function crowd() {
     calls('customers', 'The customers', 'crowd', 1500),
     queueLength('queue', 'The queue', 'server'),
   ];
-  return figureOf(trace, { harms: harmThroughout, lanes, words: byHand, endMs: 5000 }).lanes;
+  return timelineOf(trace, { harms: harmThroughout, lanes, words: byHand, endMs: 5000 }).lanes;
 }
 
 const told = (spans: readonly { fromMs: number; toMs: number; says: string; row?: number }[], row?: number) =>
@@ -73,7 +73,7 @@ test('a queue grows with each call, and shrinks with each answer', () => {
 });
 
 test('each caller has a row, in the order in which they were served, with its refusals', () => {
-  const [lane] = figureOf(burstRun(), {
+  const [lane] = timelineOf(burstRun(), {
     harms: harmThroughout,
     lanes: [callers('callers', 'All at once')],
     words: byHand,
@@ -90,7 +90,7 @@ test('each caller has a row, in the order in which they were served, with its re
 });
 
 test('a breaker that is open in front of a service that is well does harm', () => {
-  const figure = figureOf(breakerRun(), {
+  const figure = timelineOf(breakerRun(), {
     harms: harmThroughout,
     lanes: [service('The service'), breaker('The breaker', () => ({ stairs: [] }))],
     words: byHand,

@@ -54,7 +54,7 @@ export function calls(id: string, name: string, address: string, patienceMs?: nu
       if (patienceMs === undefined) {
         const end = { row, fromMs: toMs, toMs: toMs + seenMs };
         if (isAnswered(call)) return [waits, { ...end, ...answered }];
-        // The whole row has the colour of its outcome, but that is only told when the call or the figure ends.
+        // The whole row has the colour of its outcome, but that is only told when the call or the timeline ends.
         const knownMs = Math.max(fromMs, Math.min(toMs, run.endMs - seenMs));
         return [
           { ...waits, ...unanswered, toMs: knownMs, says: waits.says },

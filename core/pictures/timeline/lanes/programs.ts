@@ -18,7 +18,7 @@ import { arrowsOf } from './messages.ts';
 import { chargeDot } from './payments.ts';
 import { crossAt, statesOf, stopAt, stopsAt } from './states.ts';
 
-/** More ticks than this across a figure would merge. */
+/** More ticks than this across a timeline would merge. */
 const mostTicks = 150;
 
 /** What a process does, with a tick for each request to ZooKeeper. @param spansOf replaces the states of its code. */

@@ -3,7 +3,7 @@ import { outage } from './bands.ts';
 import { expect, test } from 'vitest';
 import { clientPresets } from '../../../machines/session/behaviour.ts';
 import { cutOff } from '../../../simulator/scenario/faults.ts';
-import { figureOf } from '../timeline-of.ts';
+import { timelineOf } from '../timeline-of.ts';
 import { serviceRun } from '../../../../lessons/kit/fixtures/service-run.ts';
 import { connection, session } from './session.ts';
 
@@ -12,7 +12,7 @@ test('ZooKeeper ends a session while its client only knows that it is disconnect
   const { trace, words } = serviceRun('once', client, cutOff('ana', 3, 4000, 22_000));
   const lanes = [session('ana', 'The session'), connection('ana')];
   const bands = [outage('ana', ['session', 'ana'])];
-  const figure = figureOf(trace, { harms: harmThroughout, lanes, bands, words, endMs: 25_000 });
+  const figure = timelineOf(trace, { harms: harmThroughout, lanes, bands, words, endMs: 25_000 });
   expect(figure.bands).toMatchObject([{ between: ['session', 'ana'], fromMs: 4000, toMs: 22_000, tone: 'doubtful' }]);
   const [theirs, hers] = figure.lanes;
   expect(theirs!.spans.map(({ look, toMs }) => [look, Math.round(toMs / 1000)])).toEqual([

@@ -9,7 +9,7 @@ interface Described {
   states?: Readonly<Record<string, Described>>;
 }
 
-/** @returns how every actor's states appear in a figure. A state without its own words inherits its parent's. */
+/** @returns how every actor's states appear in a timeline. A state without its own words inherits its parent's. */
 export function wordsOf(actors: Actors): Words {
   return Object.fromEntries(
     Object.keys(actors).map((address) => [address, wordsOfMachine(actors[address]!.machine.config as Described)]),

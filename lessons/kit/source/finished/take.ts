@@ -1,5 +1,5 @@
 /** A take is a beat's script applied to the run that the reader has picked. */
-import type { Figure } from '../../../../core/pictures/timeline/timeline.ts';
+import type { Timeline } from '../../../../core/pictures/timeline/timeline.ts';
 import { withLanes } from '../../../../core/pictures/timeline/with-lanes.ts';
 import type { Stage } from '../../../../core/pictures/stage/stage.ts';
 import { capitalize } from '../../../../core/text/sentence.ts';
@@ -40,7 +40,7 @@ export interface TakeVerdict {
 
 export interface Take extends TakeWords {
   stage: Stage;
-  figure: Figure;
+  figure: Timeline;
   /** The run in the sentence language. */
   text?: string | undefined;
 }

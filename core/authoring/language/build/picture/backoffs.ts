@@ -1,9 +1,9 @@
 /** A single call that is retried: how long each wait is, and how much of it comes after the service is back. */
-import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/timeline.ts';
+import type { Band, Timeline, Lane, Span } from '../../../../pictures/timeline/timeline.ts';
 import { cutAt } from '../../../../pictures/timeline/spans.ts';
 import { formatRoughDuration } from '../../../../text/duration.ts';
 
-export function withBackoffs(figure: Figure, callers: readonly string[]): Figure {
+export function withBackoffs(figure: Timeline, callers: readonly string[]): Timeline {
   const lanes = figure.lanes.map((lane) => (callers.includes(lane.id) && lane.rows === 1 ? withWaits(lane) : lane));
   const service = lanes.findIndex(({ id }) => id === 'service');
   const caller = lanes[service - 1];

@@ -1,11 +1,11 @@
-import type { Figure, Lane } from '../../../../pictures/timeline/timeline.ts';
+import type { Timeline, Lane } from '../../../../pictures/timeline/timeline.ts';
 
-export function withPlainBreaker(lane: Lane, figure: Figure): Lane {
+export function withPlainBreaker(lane: Lane, figure: Timeline): Lane {
   return lane.id === 'breaker' ? withOpenings(withTrials(inOneColour(lane, figure))) : lane;
 }
 
 /** A breaker that is open has one state, so its bar keeps its colour where a band shows the harm. */
-function inOneColour(lane: Lane, { bands }: Figure): Lane {
+function inOneColour(lane: Lane, { bands }: Timeline): Lane {
   if (!bands.some(({ harmsFromMs }) => harmsFromMs !== undefined)) return lane;
   const spans: Lane['spans'] = [];
   for (const span of lane.spans) {

@@ -1,10 +1,10 @@
 /** The bars of those who compete for a lock, for the lead or for an entry. */
-import type { Band, Figure, Lane, Span } from '../../../../pictures/timeline/timeline.ts';
+import type { Band, Timeline, Lane, Span } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { ground } from '../../../../pictures/timeline/spans.ts';
 import type { Setup } from '../setup.ts';
 
-export function withContenders(figure: Figure, { holds, names, paths = [], permits }: Setup, run: RunView): Figure {
+export function withContenders(figure: Timeline, { holds, names, paths = [], permits }: Setup, run: RunView): Timeline {
   if (holds === undefined) return figure;
   const harmers = new Set(figure.arrows.flatMap(({ from, tone }) => (tone === 'harm' ? from : [])));
   const isContender = ({ id }: Lane): boolean => names.includes(id);

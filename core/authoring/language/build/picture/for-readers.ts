@@ -1,5 +1,5 @@
 /** Changes to a text's figure that only the picture needs. The stage is built from the lanes as they were. */
-import type { Band, Figure, Lane } from '../../../../pictures/timeline/timeline.ts';
+import type { Band, Timeline, Lane } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import type { Script } from '../../parse/script.ts';
 import { participantsOf } from '../participants.ts';
@@ -15,7 +15,7 @@ import { withOneServiceLane } from './service-lane.ts';
 import { sessionLanes } from './session-lanes.ts';
 import { withStore } from './store.ts';
 
-export function forReaders(drawn: Figure, script: Script, played: { setup: Setup; run: RunView }): Figure {
+export function forReaders(drawn: Timeline, script: Script, played: { setup: Setup; run: RunView }): Timeline {
   const { endMs } = drawn;
   const { setup } = played;
   const run = { ...played.run, endMs };

@@ -1,18 +1,18 @@
 /** The lane of the store that a text's clients write, and the arrows of their writes. */
 import { writesOf } from '../../../../analysis/facts/writes.ts';
-import type { Arrow, Figure, Lane } from '../../../../pictures/timeline/timeline.ts';
+import type { Arrow, Timeline, Lane } from '../../../../pictures/timeline/timeline.ts';
 import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { during, ground, inTurn, isIn, laneUntil } from '../../../../pictures/timeline/spans.ts';
 import { findInAny, type Participants } from '../participants.ts';
 
-export function withStore(figure: Figure, { clients }: Participants, run: RunView): Figure {
+export function withStore(figure: Timeline, { clients }: Participants, run: RunView): Timeline {
   const everyMs = findInAny(clients, 'write')?.everyMs;
   if (everyMs !== undefined) return withSteadyWrites(figure, everyMs, run);
   return { ...figure, lanes: withStoreBetweenRivals(figure), arrows: withUnguardedWrites(figure) };
 }
 
 /** Where leaders keep writing, the store's bars say who does, in place of an arrow for each write. */
-function withSteadyWrites(figure: Figure, everyMs: number, { trace, endMs }: RunView): Figure {
+function withSteadyWrites(figure: Timeline, everyMs: number, { trace, endMs }: RunView): Timeline {
   const { lanes, bands, arrows } = figure;
   const harmful = arrows.filter(({ tone }) => tone === 'harm');
   const contests = bands.filter((band) => harmful.filter(({ sentMs }) => isIn([band], sentMs)).length > 1);
@@ -40,7 +40,7 @@ function withSteadyWrites(figure: Figure, everyMs: number, { trace, endMs }: Run
 }
 
 /** Labels the writes that a participant sends after losing its lock, and that have no label for worse. */
-function withUnguardedWrites({ lanes, arrows }: Figure): Arrow[] {
+function withUnguardedWrites({ lanes, arrows }: Timeline): Arrow[] {
   const lapses = new Map(lanes.map(({ id, spans }) => [id, spans.filter(({ wrong }) => wrong)]));
   return arrows.map((arrow) => {
     const isPlainWrite = arrow.to === 'resource' && arrow.tone === 'calls' && arrow.label === undefined;
@@ -54,7 +54,7 @@ function withUnguardedWrites({ lanes, arrows }: Figure): Arrow[] {
 const mostCrossings = 3;
 
 /** Two that keep writing get a side of the store each, so that no arrow crosses a lane. */
-function withStoreBetweenRivals({ lanes, arrows }: Figure): Lane[] {
+function withStoreBetweenRivals({ lanes, arrows }: Timeline): Lane[] {
   const [first, second, store] = lanes.slice(-3);
   if (!first || !second || store?.id !== 'resource') return lanes;
   const crossings = arrows.filter(({ from }) => from === first.id).length;
