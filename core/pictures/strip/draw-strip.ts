@@ -21,7 +21,7 @@ export function stripShapes(plan: StripPlan): Shape[] {
   const sheet = { ...plan, pen, marked: [] };
   const arrows = arrowsOf(plan);
   for (const { row, box } of rows) {
-    const words = { ...box, y: box.y + box.height / 2 - 6, height: 12 };
+    const words = { ...box, y: box.y + box.height / 2 - 7, height: 14 };
     if (row !== strip.graph) pen.rect('box o4', box, 4);
     drawRow(sheet, row, box, crossingsOf(arrows, words));
     if (row.kind === 'calls') drawCallKeys(sheet, row, box);
