@@ -2,7 +2,7 @@
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { leasesOf } from '../../core/analysis/facts/holdings.ts';
 import { beliefsOf } from '../../core/analysis/facts/overlaps.ts';
-import { type Step, stepsOf, stepsWith } from '../../core/analysis/facts/steps.ts';
+import { type Step, stepsWith } from '../../core/analysis/facts/steps.ts';
 import { writesOf } from '../../core/analysis/facts/writes.ts';
 import type { Trace } from '../../core/trace/record.ts';
 
@@ -35,20 +35,6 @@ export function boWaitMs(trace: Trace): number {
   return asked ? toTenths((belief?.fromMs ?? trace.records.at(-1)!.atMs) - asked.atMs) : 0;
 }
 
-const wakesMs = (trace: Trace): number => faultIntervals(trace, 'pause', 'ana')[0]?.toMs ?? Infinity;
-
-/** @returns Ana's first write after her freeze, if the server still counts the lease as hers. */
-export function saveInTime(trace: Trace): Step | undefined {
-  const fromMs = wakesMs(trace);
-  const toMs = expiryMs(trace);
-  return writesOf(trace).find(({ who, atMs }) => who === 'ana' && atMs >= fromMs && atMs < toMs)?.step;
-}
-
-/** Whether Ana's own count runs out while she is frozen. */
-export function wakesAtZero(trace: Trace): boolean {
-  return stepsWith(trace, 'lost', 'ana/lock')[0]?.atMs === wakesMs(trace);
-}
-
 export function writeWithoutLease(trace: Trace): Step | undefined {
   return writesOf(trace).find(({ who, atMs }) => who === 'ana' && atMs > expiryMs(trace))?.step;
 }
@@ -64,13 +50,4 @@ export function handedOver(trace: Trace): Step | undefined {
 export function decisionsOf(trace: Trace): Step[] {
   const decided = stepsWith(trace, 'committed', 'log').filter(isOfLeader);
   return decided.filter(({ effects }) => effects.some(({ command }) => command));
-}
-
-/** How long Ana waits for the replicas in all. */
-export function waitedMs(trace: Trace): number {
-  const steps = stepsOf(trace, 'ana/caller');
-  const waits = steps.map(({ atMs, to }, index) =>
-    to === 'waiting' || to === 'leaving' ? (steps[index + 1]?.atMs ?? atMs) - atMs : 0,
-  );
-  return toTenths(waits.reduce((sum, ms) => sum + ms, 0));
 }
