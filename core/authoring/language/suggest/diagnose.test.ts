@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from '../index.ts';
 
 const lock = 'ana and bo take /lock, work 5 s, write the report';
+const election = 'ana and bo stand for leader';
 const calls = 'web calls api 10 times a second';
 
 /** The diagnostic of a text's last line. */
@@ -34,6 +35,28 @@ test.each([
 });
 
 test.each([
+  [lock, '2 s: ana is cut off for 20 s', '2 s: partition ana for 20 s'],
+  [lock, '2 s: ana is cut off from ZooKeeper for 20 s', '2 s: partition ana for 20 s'],
+  [lock, '2 s: cut ana off for 20 s', '2 s: partition ana for 20 s'],
+  [lock, '2 s: cut off ana for 20 s', '2 s: partition ana for 20 s'],
+  [lock, '2 s: ana’s connection is cut', '2 s: cut ana'],
+  [lock, '2 s: ana gets SIGTERM', '2 s: terminate ana'],
+  [lock, '2 s: ana’s session expires', '2 s: expire ana'],
+  [lock, "when ana's session expires: bo's session expires", 'when ana expires: expire bo'],
+  [lock, "expect ana's session expires", 'expect ana expires'],
+  [lock, 'when ana releases the lock: kill bo', 'when ana lets go: kill bo'],
+  [lock, 'expect ana lets go of the lock', 'expect ana lets go'],
+  [lock, 'expect ana gives the lock back', 'expect ana lets go'],
+  [lock, "expect ana's write is refused", 'expect ana is refused'],
+  [election, 'expect bo takes the lead', 'expect bo becomes the leader'],
+  [election, 'expect ana loses the lead', 'expect ana loses the lock'],
+  ['web registers /services/web', 'expect web is not listed at the end', 'expect web is missing at the end'],
+])('after %j, a picture’s words “%s” lead to the sentence for that event', (start, line, suggestion) => {
+  expect(lastLine(start, line)?.suggestion).toBe(suggestion);
+  expect(parse(`${start}\n${suggestion}`).diagnostics).toEqual([]);
+});
+
+test.each([
   [calls, 'retries are limited to 10% of calls'],
   [calls, 'web gives up after 500'],
   ['browser -> edge -> api -> db', 'each layer retries 2 times'],
@@ -41,6 +64,7 @@ test.each([
   ['', 'ana and bo elect a leader on etcd with a 10 s lease'],
   ['', 'ana and bo acquire /lock for 30 s on Redis'],
   ['', 'ana plays the piano'],
+  [lock, '2 s: ana is cut off from the report for 20 s'],
   [lock, 'expect both hold the lock'],
   [lock, 'expect ana rewrites'],
   [lock, '2 s: unpause ana for 3 s'],
@@ -67,6 +91,9 @@ test.each([
   [calls, 'the api can handle 200 requests a second', /serves 5 calls at a time/],
   [calls, 'api has a rate limit of 100 per minute', /allows 300 calls a minute/],
   [calls, 'errorThresholdPercentage: 50,', /only from resilience4j/],
+  [lock, '22 s: ana wakes up', /comes back when its fault ends/],
+  [lock, '5 s: ana restarts', /comes back when its fault ends/],
+  [calls, '2 s: api hangs for 10 s', /nearest form is “2 s: pause ana for 20 s”/],
   [lock, 'syncLimit=5', /Of zoo.cfg, only/],
   ['queue takes /lock', 'queue hums', /^“[^”]*” isn’t understood\. (?:The nearest form|A sentence reads)/],
 ])('after %j, the reason for refusing “%s” is true', (start, line, message) => {

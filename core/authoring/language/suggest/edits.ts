@@ -25,6 +25,7 @@ const setting = settingForms.flatMap(({ pattern }) => /^[a-z ]+(?= \{\w+\}$)/.ex
 const time = String.raw`(?:\d*[.,]?\d+ ?(?:ms|s|secs?|seconds?|min|minutes?)|\d+:\d\d(?::\d\d(?:\.\d+)?)?)`;
 const beforeLock = '(?= /| (?:the |a )?lock)';
 const who = String.raw`((?:the )?[\w-]+)`;
+const inEvent = String.raw`(?<=^expect .*|\b(?:when|after) [\w-]+ )`;
 const faultStart = String.raw`(?<=^|: |^(?:at |from .* )?${time},? )`;
 
 /** Other words for the same thing. */
@@ -32,7 +33,10 @@ export const synonyms: readonly Edit[] = [
   edit('^(?:assert|ensure|verify|expect)(?: that)?', 'expect'),
   edit('&', 'and'),
   edit(String.raw`^(?:start(?:s|ed|ing)?|begins?)(?: at| on| time)?:?(?= .*\d:\d)`, 'starts at'),
-  edit(String.raw`(?<=^expect .*|\b(?:when|after) [\w-]+ )(?:acquire|obtain|grab|take)s${beforeLock}`, 'gets'),
+  edit(`${inEvent}(?:acquire|obtain|grab|take)s${beforeLock}`, 'gets'),
+  edit(`${inEvent}(?:(?:releases|lets go of) the lock|gives the lock back)`, 'lets go'),
+  edit(`${inEvent}takes the lead`, 'becomes the leader'),
+  edit(`${inEvent}loses the lead`, 'loses the lock', 'In an election, the lock is the lead'),
   edit(`(?:acquire|obtain|grab)(s?)${beforeLock}`, 'take$1'),
   edit(String.raw`(?<!\b(?:the|a|takes?) )lock(s?)(?= /)`, 'take$1'),
   edit(`(?:release|unlock)(s?)${beforeLock}`, 'let$1 go of'),
@@ -65,6 +69,8 @@ export const synonyms: readonly Edit[] = [
   edit('is elected', 'becomes the leader'),
   edit('is rejected', 'is refused'),
   edit('is registered', 'is listed'),
+  edit('is not listed', 'is missing'),
+  edit(String.raw`(?<=\b(?:expect|when|after|before) )${who}['’]s (?:session (expires)|write (is refused))`, '$1 $2$3'),
   edit(`${faultStart}freeze`, 'pause'),
   edit(`${faultStart}(?:isolate|network partition)`, 'partition'),
   edit(`${faultStart}sigterm`, 'terminate'),
@@ -72,7 +78,11 @@ export const synonyms: readonly Edit[] = [
   edit(`${faultStart}((?:the )?server|redis|etcd|postgres|kubernetes|zookeeper) (crash|restart)e?s`, '$2 $1'),
   edit(`${faultStart}${who} (?:crashes|dies|is killed|is down|goes down)`, 'kill $1'),
   edit(`${faultStart}${who} (?:freezes|pauses|is frozen|is paused)`, 'pause $1'),
-  edit(`${faultStart}${who} is (?:partitioned|isolated)`, 'partition $1'),
+  edit(`${faultStart}${who} is (?:partitioned|isolated|cut off(?: from zookeeper)?)`, 'partition $1'),
+  edit(`${faultStart}cut (?:off ${who}|${who} off)`, 'partition $1$2'),
+  edit(`${faultStart}${who}['’]s connection is cut`, 'cut $1'),
+  edit(`${faultStart}${who}['’]s session expires`, 'expire $1'),
+  edit(`${faultStart}${who} gets sigterm`, 'terminate $1'),
 ];
 
 /** Words that only point to a form. They choose a hint, and never make a suggestion. */
@@ -93,7 +103,7 @@ export const relatedWords: readonly Edit[] = [
   edit('(?<!network )(?:slow\\w*|latency)', 'takes 1 s'),
   edit('split.brain', 'false leader'),
   edit('elect(?:s|ion)?', 'stands for leader'),
-  edit('gc|freezes?|frozen?|stalls?', 'pause'),
+  edit('gc|freezes?|frozen?|stalls?|(?<!work )hangs(?= for)', 'pause'),
   edit('crashe[sd]|die[sd]|(?<!steps? )down|outage', 'kill'),
 ];
 

@@ -61,7 +61,7 @@ const spellings: readonly Hint[] = [
   ],
   [/^expect\b.* (?:from|between|until) \d/, 'An expectation takes one time, with “before”, “after” or “at”'],
   [
-    /: (?:restart|resume|heal) (?!.*(?:server|node))/,
+    /: (?:(?:restart|resume|heal) (?!.*(?:server|node))|.* (?:wakes up|restarts|starts again|is up again|is back)$)/,
     'A participant comes back when its fault ends, as in “10 s: kill api until 40 s”',
   ],
   [/^expect\b.*\bwithin \d/, 'Times count from the start of the run, as in “expect bo holds the lock before 15 s”'],
