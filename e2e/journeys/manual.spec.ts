@@ -48,6 +48,10 @@ test('every picture in the manual is on the site', () => {
 test('the address of a merged page still opens its section', async ({ page }) => {
   await page.goto('manual-exercises.html#verdicts');
   await expect(page.getByRole('heading', { name: 'Verdicts' })).toBeInViewport();
+  await page.goto('manual-real-zookeeper-not-tested.html');
+  await expect(page.getByRole('heading', { name: '“Not tested” on a real ZooKeeper' })).toBeInViewport();
+  await page.goto('manual-promises-xstate.html#with-yarn');
+  await expect(page.getByRole('heading', { name: 'With Yarn' })).toBeInViewport();
 });
 
 test('a fence in the manual can be stepped through', async ({ page }) => {

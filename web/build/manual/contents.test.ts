@@ -52,3 +52,9 @@ test('every page is listed in docs/README.md, or linked from the overview of its
   const listed = inReadingOrder(partsOf(pages).flatMap(({ topics }) => topics)).map(({ page }) => page);
   expect(pages.filter((page) => !listed.includes(page)).map(({ file }) => file)).toEqual([]);
 });
+
+test('no two pages have the same title, since a search result shows it', () => {
+  const pages = manualPages(join(import.meta.dirname, '../../..'));
+  const twins = pages.filter((page) => pages.some((other) => other !== page && other.title === page.title));
+  expect(twins.map(({ file, title }) => `${file}: ${title}`)).toEqual([]);
+});

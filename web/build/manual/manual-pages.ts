@@ -17,12 +17,24 @@ import type { Knob } from '../../../lessons/kit/knobs.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { lessonFigures } from '../figures.ts';
 
-/** Released addresses of pages that were merged into another. Each redirects to that page, and keeps its anchor. */
-const aliases: Readonly<Record<string, string[]>> = {
-  'manual-lessons': ['manual-explore', 'manual-exercises', 'manual-writing'],
-  'manual-embedding': ['manual-figures'],
-  'manual-command-line': ['manual-breaking'],
-  'manual-machines': ['manual-systems'],
+/** Released pages that were merged into another, and where each redirects. A link's own anchor replaces the one given here. */
+const mergedPages: Readonly<Record<string, string>> = {
+  'manual-breaking': 'manual-command-line',
+  'manual-client-fault-test': 'manual-client#how-it-is-tested',
+  'manual-embedding-style-the-element': 'manual-embedding-element#style-the-element',
+  'manual-exercises': 'manual-lessons',
+  'manual-explore': 'manual-lessons',
+  'manual-fidelity-http-clients': 'manual-fidelity#http-clients',
+  'manual-fidelity-store': 'manual-fidelity#a-designs-store',
+  'manual-figures': 'manual-embedding',
+  'manual-promises-xstate': 'manual-promises#your-copy-of-xstate',
+  'manual-real-zookeeper-clean-up': 'manual-real-zookeeper-shared-ensemble#clean-up-after-a-run',
+  'manual-real-zookeeper-not-tested': 'manual-verdicts#not-tested-on-a-real-zookeeper',
+  'manual-sentences-not-tested': 'manual-verdicts#not-tested-in-sentences',
+  'manual-systems': 'manual-machines',
+  'manual-testing-calls-not-tested': 'manual-verdicts#not-tested-in-trycalls',
+  'manual-testing-ensemble-per-test': 'manual-testing-parallel#give-each-test-its-own-ensemble',
+  'manual-writing': 'manual-lessons',
 };
 
 /**
@@ -56,20 +68,25 @@ function distinct(sources: readonly Source[]): Targets {
   });
 }
 
-function pageTargets(root: string, { file, name, markdown, href, title }: ManualPage): Source[] {
+function pageTargets(root: string, page: ManualPage): Source[] {
+  const { file, name, markdown } = page;
   const needs = markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(({ id }) => `embed/${id}.js`) : [];
-  const redirect: Target = { kind: 'file', make: () => redirectTo(href, title) };
-  return [
-    [file, `${name}.html`, { kind: 'page', needs, make: () => manualPage(root, name) }],
-    ...(aliases[name] ?? []).map((alias): Source => [file, `${alias}.html`, redirect]),
-  ];
+  return [[file, `${name}.html`, { kind: 'page', needs, make: () => manualPage(root, name) }], ...redirectsTo(page)];
 }
 
-function redirectTo(href: string, title: string): string {
+function redirectsTo(page: ManualPage): Source[] {
+  return Object.entries(mergedPages).flatMap(([former, place]): Source[] => {
+    const [name, hash = ''] = place.split(/(?=#)/);
+    if (name !== page.name) return [];
+    return [[page.file, `${former}.html`, { kind: 'file', make: () => redirectHtml(page, hash) }]];
+  });
+}
+
+function redirectHtml({ href, title }: ManualPage, hash: string): string {
   return markup`<!doctype html><html lang="en"><meta charset="utf-8"><title>${title}</title>
-    <script>location.replace('${href}' + location.search + location.hash)</script>
-    <noscript><meta http-equiv="refresh" content="0;url=${href}"></noscript>
-    <a href="${href}">${title}</a></html>`.html;
+    <script>location.replace('${href}' + location.search + (location.hash || '${hash}'))</script>
+    <noscript><meta http-equiv="refresh" content="0;url=${href}${hash}"></noscript>
+    <a href="${href}${hash}">${title}</a></html>`.html;
 }
 
 const listOfBeats = 'beats and knobs';
