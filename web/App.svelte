@@ -45,6 +45,7 @@
       <a class="crumb" href="#/playground">Playground</a>
       <a class="crumb" href="#/glossary">Glossary</a>
     {/if}
+    <a class="crumb manual" href="./manual.html">Manual</a>
     <button type="button" class="plain" id="openSearch">Search</button>
     <button type="button" class="plain" id="switchTheme">
       <span class="to-dark">Dark</span><span class="to-light">Light</span>
@@ -128,7 +129,7 @@
     min-width: 0;
     margin-right: -8px;
   }
-  .tools:not(:has(a)),
+  .tools:not(:has(a:not(.manual))),
   .tools button {
     flex: none;
   }
@@ -136,8 +137,14 @@
     padding: 0 8px;
     color: var(--soft);
   }
+  /* A phone needs the room for the lesson's title. */
+  @media (max-width: 520px) {
+    .manual {
+      display: none;
+    }
+  }
   @media (max-width: 400px) {
-    .tools:has(a) > * {
+    .tools:has(a:not(.manual)) > * {
       padding: 0 4px;
       font-size: 14px;
     }

@@ -57,7 +57,7 @@ test('the first screen has the symptoms, the start button and the figure', { tag
   ] as const) {
     await page.setViewportSize({ width, height });
     await page.goto('');
-    for (const name of [...symptoms, 'Start the essentials', 'For docs', 'For teams', 'For incidents'])
+    for (const name of [...symptoms, 'Start the essentials', 'Manual', 'For teams', 'For incidents'])
       await expect(page.getByRole('link', { name }).first(), name).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Freeze the holder')).toBeInViewport({ ratio: 1 });
     await expect(field(page)).not.toBeInViewport();

@@ -127,6 +127,7 @@ const header = `<header>
       <a class="name" href="./">Zootrope</a>
       <nav aria-label="Site">
         <a href="./">All lessons</a>
+        <a href="./manual.html">Manual</a>
         <button type="button" id="openSearch">Search</button>
         <button type="button" id="switchTheme"><span class="to-dark">Dark</span><span class="to-light">Light</span></button>
       </nav>
