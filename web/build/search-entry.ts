@@ -21,17 +21,29 @@ export interface SearchEntry {
   names?: readonly string[];
 }
 
-/** A page of the manual, for the search by section. */
+/** A page of the manual, for the manual's search. */
 export interface SearchedPage {
   href: string;
   /** What the sidebar calls the topic that it belongs to. */
   topic: string;
   keywords: string;
-  /** A `project` page is about Zootrope itself, and not about using it. */
-  kind: 'guide' | 'reference' | 'project';
+  /** The stems of what other pages call it in their links. */
+  linkedAs: string;
+  /** A `project` page is about Zootrope itself, and an `internal` one is for those who work on it. */
+  kind: 'guide' | 'reference' | 'project' | 'internal';
   /** The first is the top of the page: its title, and no id. */
   sections: SearchedSection[];
 }
 
-/** `words` are those of its text that `lead`, its first sentence, doesn't have. `members` are the options that its signature declares. */
-export type SearchedSection = [id: string, heading: string, lead: string, words: string, ...members: string[]];
+/**
+ * `lead` is its first sentence, and `stems` are those of the rest. In the reference, `names` are what its heading stands for besides
+ * its own text, and `members` are the options, flags and errors that it declares.
+ */
+export type SearchedSection = [
+  id: string,
+  heading: string,
+  lead: string,
+  stems: string,
+  members?: string[],
+  names?: string[],
+];

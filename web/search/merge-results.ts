@@ -2,38 +2,44 @@ import type { SearchEntry } from '../build/search-entry.ts';
 import type { SearchResults } from './search.ts';
 
 interface ManualResults extends SearchResults {
-  /** If no section has all of the query's words: those that have some, or nearly. */
-  near: SearchEntry[];
-  /** Whether the query is the name of something in the reference. */
+  /** Whether the query is the name of something in the reference, and can't be a symptom. */
   isName: boolean;
 }
 
 export type ManualSearch = (query: string) => ManualResults;
 
-/** How many sections are shown if they come first, and how many results of the kind that doesn't. */
+/** How many of the manual's pages are shown if they come first, and how many results of the kind that doesn't. */
 const mostLeading = 8;
 const mostTrailing = 3;
 
-/**
- * A name goes to its place in the reference, and a symptom to its lesson. A query that suits both goes to the manual for someone
- * who is reading it.
- */
+/** In the manual, its own pages come first. Elsewhere, a symptom goes to its lesson, and a name or a task to the manual. */
 export function mergeResults(site: SearchResults, manual: ManualResults, isInManual: boolean): SearchResults {
-  const [best] = site.entries;
-  const isAnswered = site.fits && (!isInManual || !manual.fits);
-  const hasSections = manual.fits || (isInManual && manual.entries.length > 0);
-  // A section says more exactly where to look than a whole topic does.
-  const leads = manual.isName || (hasSections && !isAnswered) || (manual.fits && best?.kind === 'guide');
-  const sections = [...manual.entries, ...(isInManual ? manual.near : [])];
-  const all = leads
-    ? joined(sections.slice(0, mostLeading), site.fits ? site.entries : [], !manual.isName)
-    : joined(site.entries, sections, manual.fits);
-  const entries = all.filter(({ href }, at) => all.findIndex((other) => other.href === href) === at);
-  return { entries, fits: site.fits || leads };
+  const entries = inOrder(site, manual, isInManual).filter(
+    (entry, at, all) => all.findIndex((other) => placeOf(other) === placeOf(entry)) === at,
+  );
+  return { entries, fits: site.fits || manual.fits };
 }
 
-/** @param isRival whether the best of `trailing` may be what was meant, and so comes third. */
-function joined(leading: readonly SearchEntry[], trailing: readonly SearchEntry[], isRival: boolean): SearchEntry[] {
-  const rival = isRival ? trailing.slice(0, 1) : [];
-  return [...leading.slice(0, 2), ...rival, ...leading.slice(2), ...trailing.slice(rival.length, mostTrailing)];
+function inOrder(site: SearchResults, manual: ManualResults, isInManual: boolean): SearchEntry[] {
+  const pages = manual.entries.slice(0, mostLeading);
+  const fitting = site.fits ? site.entries : [];
+  if (pages.length === 0) return site.entries;
+  if (manual.isName) return joined(pages, fitting, pages.length);
+  if (isInManual) return joined(pages, fitting.filter(({ kind }) => kind !== 'guide'), 3);
+  // The manual's own search says more exactly where to look than a whole topic does.
+  if (manual.fits && (!site.fits || site.entries[0]?.kind === 'guide')) return joined(pages, fitting, 2);
+  return joined(site.entries, pages, manual.fits || !site.fits ? 2 : site.entries.length);
 }
+
+/** @param rivalAt the place for the best of `trailing`, which may be what was meant. */
+function joined(leading: readonly SearchEntry[], trailing: readonly SearchEntry[], rivalAt: number): SearchEntry[] {
+  return [
+    ...leading.slice(0, rivalAt),
+    ...trailing.slice(0, 1),
+    ...leading.slice(rivalAt),
+    ...trailing.slice(1, mostTrailing),
+  ];
+}
+
+/** The sections of a manual's page are one place. In other addresses, the hash chooses what is shown. */
+const placeOf = ({ kind, href }: SearchEntry): string => (kind === 'guide' ? href.replace(/#.*/, '') : href);

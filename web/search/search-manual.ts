@@ -1,115 +1,165 @@
-import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch';
+import MiniSearch from 'minisearch';
 import type { SearchedPage, SearchEntry } from '../build/search-entry.ts';
+import { createNameSearch, isCodeLike, type Place } from './find-name.ts';
+import { manualTermsIn } from './manual-terms.ts';
 import type { ManualSearch } from './merge-results.ts';
-import { termsIn } from './terms.ts';
-import { flagsIn } from './words.ts';
+import { synonymsOf } from './synonyms.ts';
 
-interface Section {
-  id: number;
-  heading: string;
-  /** Only the top of a page has them. */
-  keywords: string;
-  weight: number;
-  /** The titles of its page and topic. */
-  within: string;
-  lead: string;
-  words: string;
-  members: readonly string[];
-  kind: SearchedPage['kind'];
-  entry: SearchEntry;
-}
-
-const weights: Readonly<Record<SearchedPage['kind'], number>> = { guide: 1, reference: 0.8, project: 0.4 };
-/** A whole page about the query is better than a section. */
-const pageBoost = 1.5;
+const kindWeights: Readonly<Record<SearchedPage['kind'], number>> = {
+  guide: 1,
+  reference: 0.75,
+  project: 0.85,
+  internal: 0.55,
+};
+/** How many times a word counts, by where it is. In a section's text, it counts once. */
+const counts = { title: 10, keywords: 4, heading: 2, intro: 3, linkedAs: 4, topic: 1 };
+/** `k` is high, so that a word's count in a title isn't saturated. */
+const bm25 = { k: 5, b: 0.7, d: 0 };
+/** Of the score of the word itself. */
+const synonymShare = 0.8;
+const guessShare = 0.5;
+/** What a page gains if one section has all of the query. */
+const sectionBoost = 0.8;
+/** A page is about a query if its best section has this share of it. */
+const fittingShare = 0.6;
+/** Only the best pages are ranked again by their sections. */
+const mostCandidates = 30;
 /** A longer query is a pasted log. */
 const longest = 300;
 
-/** `withRetry`, `fault.kill`, `zootrope run` or `--seed`, as opposed to a word that could be a symptom. */
-const codeLike = /^(\S*(\p{Ll}\p{Lu}|\w\.\w|\w\/\w)\S*|(npx )?zootrope \w+|--[\w-]+|\w+\(\))$/u;
-
-/** @returns a search for the sections that have all of a query's words. A heading that is the query comes first. */
-export function createManualSearch(pages: readonly SearchedPage[]): ManualSearch {
-  const sections = pages.flatMap(sectionsOf).map((section, id) => ({ ...section, id }));
-  const index = new MiniSearch<Section>({
-    fields: ['heading', 'keywords', 'within', 'lead', 'words'],
-    tokenize: (text) => [...termsIn(text), ...flagsIn(text)],
-    processTerm: (term) => term,
-  });
-  index.addAll(sections);
-  const options: SearchOptions = {
-    boost: { heading: 4, keywords: 2, within: 1.5, lead: 1.2, words: 0.6 },
-    boostDocument: (id: number) => sections[id]!.weight,
-    prefix: (term) => term.length > 2 && index.search(term, { tokenize: () => [term] }).length === 0,
-    // Otherwise a page's title would find all its sections.
-    filter: ({ match }) =>
-      Object.values(match)
-        .flat()
-        .some((field) => field !== 'within'),
-    weights: { prefix: 0.2, fuzzy: 0.2 },
-  };
-  const entryOf = ({ id }: Pick<SearchResult, 'id'>): SearchEntry => sections[id as number]!.entry;
-
-  return (whole) => {
-    const query = whole.slice(0, longest);
-    const named = sectionsNamed(query, sections);
-    const complete = index.search(query, { ...options, combineWith: 'AND' });
-    const titled = complete.filter((result) => isTitled(result) && sections[result.id as number]!.kind !== 'project');
-    const isCode = codeLike.test(query);
-    const defining = isCode ? complete.filter((result) => sections[result.id as number]!.kind === 'reference') : [];
-    return {
-      entries: [...new Set([...named, ...titled, ...defining.slice(0, 2), ...complete].map(entryOf))],
-      near: complete.length > 0 ? [] : index.search(query, { ...options, fuzzy: 0.2 }).map(entryOf),
-      fits: named.length > 0 || titled.length > 0 || (isCode && complete.length > 0),
-      isName: isCode && (query.startsWith('--') ? complete : named).length > 0,
-    };
-  };
+/** A word of the query. */
+interface Word {
+  /** The stems that stand for it, and the share of its score that each earns. */
+  stems: Map<string, number>;
+  /** Its score in each page that has it, by the page's index. */
+  scores: Map<number, number>;
+  rarity: number;
 }
 
-function sectionsOf({ href, topic, keywords, kind, sections }: SearchedPage): Omit<Section, 'id'>[] {
-  const title = sections[0]?.[1] ?? topic;
-  return sections.map(([id, heading, lead, words, ...members]) => {
-    const place = id ? title : topic === title ? 'Manual' : topic;
-    const entry: SearchEntry = {
-      kind: 'guide',
-      title: heading,
-      question: lead,
-      place,
-      href: id ? `${href}#${id}` : href,
-      keywords: '',
-      text: '',
-    };
-    const weight = weights[kind] * (id ? 1 : pageBoost);
-    const within = `${title} ${topic}`;
-    return { heading, keywords: id ? '' : keywords, within, lead, words, members, kind, weight, entry };
-  });
-}
-
-/** Whether its heading or keywords have some of the query, and the titles above it have the rest. */
-function isTitled({ match, queryTerms }: SearchResult): boolean {
-  const fieldsOf = (term: string): string[] =>
-    Object.entries(match).flatMap(([found, fields]) => (found.startsWith(term) ? fields : []));
-  const fields = queryTerms.map(fieldsOf);
-  const isOwn = (field: string): boolean => field === 'heading' || field === 'keywords';
-  return fields.flat().some(isOwn) && fields.every((found) => found.some(isOwn) || found.includes('within'));
+interface Match extends Place {
+  score: number;
+  /** How much of the query its section has, from 0 to 1. */
+  share: number;
 }
 
 /**
- * @returns the sections whose name or keyword is the query. Then the names that it ends (`kill` of `fault.kill`), the signatures that
- * have it as an option (types before functions), and the names that it begins.
+ * Ranks whole pages by BM25, with any of the query's words or their synonyms. A heading that the query names comes before them.
+ *
+ * @returns a search that gives each page once, at its best section.
  */
-function sectionsNamed(query: string, sections: readonly Section[]): Section[] {
-  const name = query.replace(/^npx |`|\(\)$/g, '');
-  const lower = name.toLowerCase();
-  const reference = sections.filter(({ kind }) => kind === 'reference');
-  const declaring = reference.filter(({ members }) => members.includes(name));
+export function createManualSearch(pages: readonly SearchedPage[]): ManualSearch {
+  const findName = createNameSearch(pages);
+  const lookUp = createLookUp(pages);
+  return (whole) => {
+    const query = whole.slice(0, longest);
+    const terms = manualTermsIn(query);
+    const named = findName(query);
+    const ranked = rank(pages, [...new Set(terms)].map(lookUp));
+    const places = [...named, ...ranked].filter(
+      ({ page }, at, all) => all.findIndex((other) => other.page === page) === at,
+    );
+    return {
+      entries: places.map(entryOf),
+      fits: named.length > 0 || (ranked[0]?.share ?? 0) >= fittingShare,
+      isName: named.length > 0 && isCodeLike(query),
+    };
+  };
+}
+
+/** @returns a function that finds a stem in the pages. One that no page has is taken for an unfinished word, or a typo. */
+function createLookUp(pages: readonly SearchedPage[]): (term: string) => Word {
+  const index = new MiniSearch({
+    fields: ['stems'],
+    tokenize: (stems) => stems.split(' '),
+    processTerm: (stem) => stem,
+    searchOptions: { bm25 },
+  });
+  index.addAll(pages.map((page, id) => ({ id, stems: weightedStems(page).join(' ') })));
+
+  return (term) => {
+    const count = index.search(term).length;
+    const rarity = rarityOf(count, pages.length);
+    const stems = new Map([...synonymsOf(term).map((stem) => [stem, synonymShare] as const), [term, 1]]);
+    if (count === 0 && stems.size === 1 && term.length > 2)
+      for (const { terms } of index.search(term, { prefix: true, fuzzy: term.length > 4 && 1 }))
+        for (const stem of terms) stems.set(stem, guessShare);
+    const scores = new Map<number, number>();
+    for (const [stem, share] of stems) {
+      const results = index.search(stem);
+      // A rare synonym of a common word says no more than the word does.
+      const weight = share * Math.min(1, rarity / rarityOf(results.length, pages.length));
+      for (const { id, score } of results as { id: number; score: number }[])
+        scores.set(id, Math.max(scores.get(id) ?? 0, weight * score));
+    }
+    return { stems, scores, rarity: count > 0 ? rarity : rarityOf(scores.size, pages.length) };
+  };
+}
+
+/** BM25's inverse document frequency. */
+const rarityOf = (count: number, total: number): number => Math.log(1 + (total - count + 0.5) / (count + 0.5));
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
+
+/** One field with repeated words, because MiniSearch would count a word's rarity in each field separately. */
+function weightedStems({ topic, keywords, linkedAs, sections }: SearchedPage): string[] {
+  const repeated = (stems: readonly string[], count: number): string[] =>
+    [...new Set(stems)].flatMap((stem) => Array<string>(count).fill(stem));
   return [
-    ...reference.filter(({ heading }) => heading === name),
-    ...reference.filter(({ heading }) => heading.toLowerCase() === lower),
-    ...sections.filter(({ keywords }) => keywords !== '' && keywords.toLowerCase().split(/,\s*/).includes(lower)),
-    ...reference.filter(({ heading }) => heading.endsWith(`.${name}`) || heading === `zootrope ${name}`),
-    ...declaring.filter(({ heading }) => /^\p{Lu}/u.test(heading)),
-    ...declaring,
-    ...reference.filter(({ heading }) => codeLike.test(query) && heading.startsWith(name)),
+    ...repeated(manualTermsIn(topic), counts.topic),
+    ...repeated(manualTermsIn(keywords), counts.keywords),
+    ...repeated(linkedAs.split(' '), counts.linkedAs),
+    ...sections.flatMap(([id, heading, lead, stems]) => [
+      ...repeated(manualTermsIn(heading), id ? counts.heading : counts.title),
+      ...repeated([...manualTermsIn(lead), ...stems.split(' ')], id ? 1 : counts.intro),
+    ]),
   ];
+}
+
+function rank(pages: readonly SearchedPage[], words: readonly Word[]): Match[] {
+  const byScore = (a: { score: number }, b: { score: number }): number => b.score - a.score;
+  return pages
+    .map((page, id) => ({ page, score: kindWeights[page.kind] * sum(words.map(({ scores }) => scores.get(id) ?? 0)) }))
+    .filter(({ score }) => score > 0)
+    .sort(byScore)
+    .slice(0, mostCandidates)
+    .map(({ page, score }) => {
+      const shares = page.sections.map((section) => shareIn({ page, section }, words));
+      const share = Math.max(...shares);
+      const section = page.sections[shares.indexOf(share)]!;
+      return { page, section, share, score: score * (1 + sectionBoost * share) };
+    })
+    .sort(byScore);
+}
+
+/** What a word is worth in the parts of a section, and in the titles above it. */
+const worth = { heading: 1, lead: 0.8, text: 0.6, above: 0.7 };
+
+/** @returns how much of the query a section has, from 0 to 1. */
+function shareIn({ page, section: [id, heading, lead, stems] }: Place, words: readonly Word[]): number {
+  const parts: [string[], number][] = [
+    [manualTermsIn(id ? heading : `${heading} ${page.keywords}`), worth.heading],
+    [manualTermsIn(lead), worth.lead],
+    [stems.split(' '), worth.text],
+    [manualTermsIn(`${titleOf(page)} ${page.topic}`), worth.above],
+  ];
+  const found = words.map((word) => word.rarity * Math.max(...parts.map(([part, value]) => value * bestIn(part, word))));
+  return sum(found) / sum(words.map(({ rarity }) => rarity));
+}
+
+const bestIn = (stems: readonly string[], word: Word): number =>
+  Math.max(0, ...stems.map((stem) => word.stems.get(stem) ?? 0));
+
+const titleOf = ({ sections }: SearchedPage): string => sections[0]![1];
+
+function entryOf({ page, section: [id, heading, lead] }: Place): SearchEntry {
+  const topic = page.topic === heading ? 'Manual' : page.topic;
+  return {
+    kind: 'guide',
+    title: heading,
+    question: lead,
+    place: id ? titleOf(page) : topic,
+    href: id ? `${page.href}#${id}` : page.href,
+    keywords: '',
+    text: '',
+  };
 }

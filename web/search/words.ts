@@ -15,6 +15,3 @@ export function wordsIn(text: string): string[] {
 }
 
 export const isMeaningful = (word: string): boolean => word.length > 1 && !stopWords.has(word) && !/^\d\d$/.test(word);
-
-/** @returns a command's options, such as `--seeds`. */
-export const flagsIn = (text: string): string[] => text.match(/(?<![\w-])--[a-z][a-z-]*/g) ?? [];

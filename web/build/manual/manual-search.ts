@@ -1,7 +1,7 @@
-import type { MarkedToken, Tokens } from 'marked';
-import { flagsIn, isMeaningful, wordsIn } from '../../search/words.ts';
+import type { MarkedToken, Token, Tokens } from 'marked';
+import { manualTermsIn } from '../../search/manual-terms.ts';
 import type { SearchedPage, SearchedSection, SearchEntry } from '../search-entry.ts';
-import { inReadingOrder, type ManualPage, manualPages, partsOf } from './contents.ts';
+import { inReadingOrder, linkTarget, type ManualPage, manualPages, partsOf } from './contents.ts';
 import { allTokens, headingIds, plainText, tokensOf } from './tokens.ts';
 
 /** What people ask for in words that a page doesn't use. */
@@ -10,6 +10,7 @@ const keywords: Readonly<Record<string, string>> = {
   'manual-start-install': 'install, installation, npm, npx, getting started',
   'manual-embedding': 'embed, docs, documentation, blog, slides, wiki, iframe, web component',
   'manual-command-line': 'CLI, terminal',
+  'manual-reference-element': 'zootrope-figure',
   'manual-reference-commands-exit-status': 'exit code, return code',
   'manual-your-design': `design API, sequence diagram from JavaScript or TypeScript, model checking, invariant, counterexample, TLA+,
     race condition, concurrency, test a distributed algorithm or protocol,
@@ -54,56 +55,103 @@ function repeatedWords(markdown: string): string[] {
   return [...new Set(words.filter((word, at) => word === words[at + 1]))];
 }
 
-/** They mention many things, and explain none. */
-const unsearched = new Set(['manual', 'manual-changelog', 'manual-contents']);
-
-/** @returns the manual's pages, for the search by section. @param root the repository. */
+/** @returns the manual's pages, for its search. @param root the repository. */
 export function searchedPages(root: string): SearchedPage[] {
-  const parts = partsOf(manualPages(root));
+  const pages = manualPages(root);
+  const parts = partsOf(pages);
+  const linkTexts = linkTextsOf(pages);
   return parts.flatMap((part) =>
     part.topics.flatMap((topic) =>
       inReadingOrder([topic])
-        .filter(({ page }) => !unsearched.has(page.name))
+        .filter(({ page }) => page.name !== 'manual-contents')
         .map(({ page }) => ({
           href: page.href,
           topic: topic.label,
           keywords: keywords[page.name] ?? '',
-          kind: isReference(page) ? 'reference' : part === parts.at(-1) ? 'project' : 'guide',
-          // That section only links to other pages.
-          sections: sectionsOf(page).filter(([id]) => id !== 'next'),
+          linkedAs: stemsOf(linkTexts.get(page.file) ?? [], page.title),
+          kind: kindOf(page, part === parts.at(-1)),
+          sections: sectionsOf(page),
         })),
     ),
   );
 }
 
-function sectionsOf({ markdown, title }: ManualPage): SearchedSection[] {
-  const ids = headingIds(markdown);
-  const blocks = tokensOf(markdown) as MarkedToken[];
+function kindOf(page: ManualPage, isInLastPart: boolean): SearchedPage['kind'] {
+  if (/^manual-(contributing|design|writing-a-lesson)\b/.test(page.name)) return 'internal';
+  if (isReference(page)) return 'reference';
+  return isInLastPart ? 'project' : 'guide';
+}
+
+/** @returns for each file, the texts of the links to it. A list item that begins with a link describes that page. */
+function linkTextsOf(pages: readonly ManualPage[]): Map<string, string[]> {
+  const texts = new Map<string, string[]>();
+  for (const { file, markdown } of pages.filter((page) => !isChangelog(page)))
+    for (const token of allTokens(tokensOf(markdown))) {
+      const isDescription = token.type === 'list_item' && /^(<a [^>]*><\/a>)*\[/.test(token.text);
+      if (token.type !== 'link' && !isDescription) continue;
+      const link = allTokens([token]).find((inner) => inner.type === 'link');
+      if (!link) continue;
+      const { path } = linkTarget(file, link.href);
+      texts.set(path, [...(texts.get(path) ?? []), plainText(token)]);
+    }
+  return texts;
+}
+
+/** @returns the stems of `texts` that `known` doesn't have, each once. */
+function stemsOf(texts: readonly string[], known: string): string {
+  const stems = new Set(texts.flatMap(manualTermsIn));
+  for (const stem of manualTermsIn(known)) stems.delete(stem);
+  return [...stems].sort().join(' ');
+}
+
+const isChangelog = ({ name }: ManualPage): boolean => name === 'manual-changelog';
+
+function sectionsOf(page: ManualPage): SearchedSection[] {
+  const ids = headingIds(page.markdown);
+  const blocks = tokensOf(page.markdown) as MarkedToken[];
   const starts = blocks.flatMap((block, at) => (block.type === 'heading' ? { heading: block, at } : []));
-  return starts.map(({ heading, at }, index) => {
+  const sections = starts.map(({ heading, at }, index): SearchedSection => {
     const body = allTokens(blocks.slice(at + 1, starts[index + 1]?.at));
     const paragraph = body.find(({ type }) => type === 'paragraph');
     const lead = paragraph ? beginningOf(plainText(paragraph)) : '';
-    const words = new Set(body.flatMap(searchedWords));
-    for (const word of wordsIn(lead)) words.delete(word);
-    const [id, name] = index === 0 ? ['', title] : [ids.get(heading)!, plainText(heading)];
-    return [id, name, lead, [...words].sort().join(' '), ...new Set(body.flatMap(declaredMembers))];
+    const [id, name] = index === 0 ? ['', page.title] : [ids.get(heading)!, plainText(heading)];
+    const section = [id, name, lead, stemsOf(body.flatMap(searchedText), lead)] as const;
+    if (!isReference(page)) return [...section];
+    const members = [...new Set(body.flatMap(declaredMembers))];
+    const names = namesOf(heading, page).filter((other) => other !== name);
+    if (names.length > 0) return [...section, members, names];
+    return members.length > 0 ? [...section, members] : [...section];
   });
+  // The changelog's items mention everything and explain nothing, and a section called Next only links to other pages.
+  return isChangelog(page) ? sections.slice(0, 1) : sections.filter(([id]) => id !== 'next');
 }
+
+/** A heading may list several names. The headings of faults are prose, such as “Restart or crash”. */
+function namesOf(heading: Tokens.Heading, { name }: ManualPage): string[] {
+  return name === 'manual-reference-faults' ? heading.text.toLowerCase().split(' or ') : codeIn(heading.tokens);
+}
+
+const codeIn = (tokens: readonly Token[]): string[] =>
+  allTokens(tokens).flatMap((token) => (token.type === 'codespan' ? token.text : []));
 
 const isSignature = ({ lang = '' }: Tokens.Code): boolean => /^ts (signature|outline)/.test(lang);
 
-/** Only names in camel case, since a query such as `path` is more likely a word. */
+/** A flag, or a name with a capital. A query such as `path` is more likely a word. */
+const memberName = /^(--[a-z-]+|\w*[A-Z]\w*)/;
+
+/** @returns the options of a signature, or the names in a table's first column. */
 function declaredMembers(token: MarkedToken): string[] {
+  if (token.type === 'table')
+    return token.rows.flatMap(([first]) => codeIn(first!.tokens)).flatMap((code) => memberName.exec(code)?.[0] ?? []);
   if (token.type !== 'code' || !isSignature(token)) return [];
   return token.text.match(/(?<=^ +(?:readonly )?)[a-z]+[A-Z]\w*(?=\??:)/gm) ?? [];
 }
 
 /** Examples use many names that their section isn't about. Signatures have the options, and consoles the messages. */
-function searchedWords(token: MarkedToken): string[] {
+function searchedText(token: MarkedToken): string[] {
   const isProse = token.type === 'codespan' || (token.type === 'text' && !token.tokens);
   const isTelling = token.type === 'code' && (isSignature(token) || /^console/.test(token.lang ?? ''));
-  return isProse || isTelling ? [...wordsIn(token.text).filter(isMeaningful), ...flagsIn(token.text)] : [];
+  return isProse || isTelling ? [token.text] : [];
 }
 
 const longestLead = 120;
