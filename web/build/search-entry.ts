@@ -27,8 +27,8 @@ export interface SearchedPage {
   /** What the sidebar calls the topic that it belongs to. */
   topic: string;
   keywords: string;
-  /** The stems of what other pages call it in their links. */
-  linkedAs: string;
+  /** The stems of what links to it say, and of what people ask it. */
+  otherWords: string;
   /** A `project` page is about Zootrope itself, and an `internal` one is for those who work on it. */
   kind: 'guide' | 'reference' | 'project' | 'internal';
   /** The first is the top of the page: its title, and no id. */

@@ -12,7 +12,7 @@ const kindWeights: Readonly<Record<SearchedPage['kind'], number>> = {
   internal: 0.55,
 };
 /** How many times a word counts, by where it is. In a section's text, it counts once. */
-const counts = { title: 10, keywords: 4, heading: 2, intro: 3, linkedAs: 4, topic: 1 };
+const counts = { title: 10, keywords: 4, heading: 2, intro: 3, otherWords: 4, topic: 1 };
 /** `k` is high, so that a word's count in a title isn't saturated. */
 const bm25 = { k: 5, b: 0.7, d: 0 };
 /** Of the score of the word itself. */
@@ -101,13 +101,13 @@ const rarityOf = (count: number, total: number): number => Math.log(1 + (total -
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 /** One field with repeated words, because MiniSearch would count a word's rarity in each field separately. */
-function weightedStems({ topic, keywords, linkedAs, sections }: SearchedPage): string[] {
+function weightedStems({ topic, keywords, otherWords, sections }: SearchedPage): string[] {
   const repeated = (stems: readonly string[], count: number): string[] =>
     [...new Set(stems)].flatMap((stem) => Array<string>(count).fill(stem));
   return [
     ...repeated(manualTermsIn(topic), counts.topic),
     ...repeated(manualTermsIn(keywords), counts.keywords),
-    ...repeated(linkedAs.split(' '), counts.linkedAs),
+    ...repeated(otherWords.split(' '), counts.otherWords),
     ...sections.flatMap(([id, heading, lead, stems]) => [
       ...repeated(manualTermsIn(heading), id ? counts.heading : counts.title),
       ...repeated([...manualTermsIn(lead), ...stems.split(' ')], id ? 1 : counts.intro),

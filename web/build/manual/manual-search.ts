@@ -1,10 +1,11 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { manualTermsIn } from '../../search/manual-terms.ts';
 import type { SearchedPage, SearchedSection, SearchEntry } from '../search-entry.ts';
+import { askedAs } from './asked-as.ts';
 import { inReadingOrder, linkTarget, type ManualPage, manualPages, partsOf } from './contents.ts';
 import { allTokens, headingIds, plainText, tokensOf } from './tokens.ts';
 
-/** What people ask for in words that a page doesn't use. */
+/** Phrases that name a page. They also rank it among the lessons. */
 const keywords: Readonly<Record<string, string>> = {
   manual: 'README, source code, licence, license',
   'manual-start-install': 'install, installation, npm, npx, getting started',
@@ -68,7 +69,7 @@ export function searchedPages(root: string): SearchedPage[] {
           href: page.href,
           topic: topic.label,
           keywords: keywords[page.name] ?? '',
-          linkedAs: stemsOf(linkTexts.get(page.file) ?? [], page.title),
+          otherWords: stemsOf([...(linkTexts.get(page.file) ?? []), askedAs[page.file] ?? ''], page.title),
           kind: kindOf(page, part === parts.at(-1)),
           sections: sectionsOf(page),
         })),
