@@ -197,3 +197,11 @@ for (const path of ['two-holders.html', 'explore.html#/two-holders/as-written', 
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL(/timing-not-load\.html/);
   });
+
+for (const path of ['', 'two-holders.html', 'explore.html#/two-holders/as-written', 'course.html'])
+  test(`the header of /${path} leads to the manual`, async ({ page }) => {
+    await page.goto(path);
+    if (path === 'two-holders.html') await page.getByRole('button', { name: 'Menu' }).click();
+    await page.getByRole('banner').getByRole('link', { name: 'Manual', exact: true }).click();
+    await expect(page).toHaveURL(/\/manual\.html$/);
+  });

@@ -140,9 +140,10 @@ test('the arrow keys choose a result, and one on the same page closes the search
   await expect(headingOf(page, 'Get the tarball')).toBeInViewport();
 });
 
-test('a symptom finds its lesson from the manual too', async ({ page }) => {
+test('in the manual, a symptom finds its lesson after the manual’s pages', async ({ page }) => {
   await page.goto('manual-contents.html');
   await searchFor(page, 'two jobs ran last night');
-  await page.keyboard.press('Enter');
+  await expect(found(page).first()).toHaveAttribute('href', /manual-/);
+  await found(page).filter({ hasText: 'Two holders' }).first().click();
   await expect(page).toHaveURL(/two-holders\.html/);
 });

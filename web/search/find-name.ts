@@ -1,4 +1,5 @@
 import type { SearchedPage, SearchedSection } from '../build/search-entry.ts';
+import { manualTermsIn } from './manual-terms.ts';
 
 export interface Place {
   page: SearchedPage;
@@ -9,14 +10,21 @@ export interface Place {
 export const isCodeLike = (query: string): boolean =>
   /^(\S*(\p{Ll}\p{Lu}|\w[./_]\w)\S*|(npx )?zootrope \w+|--[\w-]+|\w+\(\)|<[\w-]+>|`.+`)$/u.test(query);
 
+const phraseOf = (text: string): string => manualTermsIn(text).join(' ');
+
 /**
- * @returns a search for the headings that a query names. First come those that are the query, and the pages that have it as a keyword.
- * Then the names that it ends (`kill` of `fault.kill`), the sections that declare it (types before functions), and the names that it begins.
+ * @returns a search for the headings that a query names. First come those that are the query. Then the pages that have it as their title
+ * or as a keyword, the names that it ends (`kill` of `fault.kill`), the sections that declare it (types first), and the names that it begins.
  */
 export function createNameSearch(pages: readonly SearchedPage[]): (query: string) => Place[] {
   const places = pages.flatMap((page) => page.sections.map((section) => ({ page, section })));
   const reference = places.filter(({ page }) => page.kind === 'reference');
-  const tops = places.filter(({ section: [id] }) => id === '');
+  const tops = pages
+    .filter(({ kind, sections }) => kind !== 'internal' && !isCodeLike(sections[0]![1]))
+    .map((page) => {
+      const section = page.sections[0]!;
+      return { page, section, phrases: [section[1], ...page.keywords.split(',')].map(phraseOf) };
+    });
   const headed = (isMatch: (heading: string) => boolean, among = reference): Place[] =>
     among.filter(({ section: [, heading] }) => isMatch(heading));
 
@@ -26,15 +34,18 @@ export function createNameSearch(pages: readonly SearchedPage[]): (query: string
     const declaring = reference.filter(({ section: [, , , , members] }) =>
       members?.some((member) => member.toLowerCase() === lower),
     );
+    const members = [
+      ...headed((heading) => heading.endsWith(`.${name}`)),
+      ...headed((heading) => /^\p{Lu}\p{Ll}+\p{Lu}\w*$/u.test(heading), declaring),
+      ...declaring,
+    ];
+    const phrase = phraseOf(name);
+    const titled = tops.filter(({ phrases }) => phrase !== '' && phrases.includes(phrase));
     return [
       ...headed((heading) => heading === `zootrope ${name}`),
       ...reference.filter(({ section: [, heading, , , , names] }) => heading === name || names?.includes(name)),
-      ...headed((heading) => heading.toLowerCase() === lower, tops),
-      ...tops.filter(({ page }) => page.keywords !== '' && page.keywords.toLowerCase().split(/,\s*/).includes(lower)),
       ...headed((heading) => isCodeLike(heading) && heading.toLowerCase() === lower),
-      ...headed((heading) => heading.endsWith(`.${name}`)),
-      ...headed((heading) => /^\p{Lu}\w*$/u.test(heading), declaring),
-      ...declaring,
+      ...(isCodeLike(query) ? [...members, ...titled] : [...titled, ...members]),
       ...headed((heading) => isCodeLike(query) && heading.startsWith(name)),
     ];
   };

@@ -25,9 +25,15 @@ function inOrder(site: SearchResults, manual: ManualResults, isInManual: boolean
   const fitting = site.fits ? site.entries : [];
   if (pages.length === 0) return site.entries;
   if (manual.isName) return joined(pages, fitting, pages.length);
-  if (isInManual) return joined(pages, fitting.filter(({ kind }) => kind !== 'guide'), 3);
+  if (isInManual)
+    return joined(
+      pages,
+      fitting.filter(({ kind }) => kind !== 'guide'),
+      3,
+    );
+  if (manual.fits && !site.fits) return pages;
   // The manual's own search says more exactly where to look than a whole topic does.
-  if (manual.fits && (!site.fits || site.entries[0]?.kind === 'guide')) return joined(pages, fitting, 2);
+  if (manual.fits && site.entries[0]?.kind === 'guide') return joined([pages[0]!, ...fitting], pages.slice(1), 3);
   return joined(site.entries, pages, manual.fits || !site.fits ? 2 : site.entries.length);
 }
 

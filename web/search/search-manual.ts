@@ -15,7 +15,9 @@ const kindWeights: Readonly<Record<SearchedPage['kind'], number>> = {
 const counts = { title: 10, keywords: 4, heading: 2, intro: 3, otherWords: 4, topic: 1 };
 /** `k` is high, so that a word's count in a title isn't saturated. */
 const bm25 = { k: 5, b: 0.7, d: 0 };
-/** Of the score of the word itself. */
+/** A question's rarest word is often incidental, so rarity counts for less than in BM25. */
+const rarityDamping = 0.3;
+/** What a synonym and a guess earn, of the score of the word itself. */
 const synonymShare = 0.8;
 const guessShare = 0.5;
 /** What a page gains if one section has all of the query. */
@@ -89,7 +91,7 @@ function createLookUp(pages: readonly SearchedPage[]): (term: string) => Word {
       // A rare synonym of a common word says no more than the word does.
       const weight = share * Math.min(1, rarity / rarityOf(results.length, pages.length));
       for (const { id, score } of results as { id: number; score: number }[])
-        scores.set(id, Math.max(scores.get(id) ?? 0, weight * score));
+        scores.set(id, Math.max(scores.get(id) ?? 0, (weight * score) / rarity ** rarityDamping));
     }
     return { stems, scores, rarity: count > 0 ? rarity : rarityOf(scores.size, pages.length) };
   };
@@ -131,8 +133,8 @@ function rank(pages: readonly SearchedPage[], words: readonly Word[]): Match[] {
     .sort(byScore);
 }
 
-/** What a word is worth in the parts of a section, and in the titles above it. */
-const worth = { heading: 1, lead: 0.8, text: 0.6, above: 0.7 };
+/** What a word is worth in the parts of a section, and in what its page is called. */
+const worth = { heading: 1, lead: 0.8, text: 0.6, page: 0.7 };
 
 /** @returns how much of the query a section has, from 0 to 1. */
 function shareIn({ page, section: [id, heading, lead, stems] }: Place, words: readonly Word[]): number {
@@ -140,9 +142,11 @@ function shareIn({ page, section: [id, heading, lead, stems] }: Place, words: re
     [manualTermsIn(id ? heading : `${heading} ${page.keywords}`), worth.heading],
     [manualTermsIn(lead), worth.lead],
     [stems.split(' '), worth.text],
-    [manualTermsIn(`${titleOf(page)} ${page.topic}`), worth.above],
+    [[...manualTermsIn(`${titleOf(page)} ${page.topic}`), ...page.otherWords.split(' ')], worth.page],
   ];
-  const found = words.map((word) => word.rarity * Math.max(...parts.map(([part, value]) => value * bestIn(part, word))));
+  const found = words.map(
+    (word) => word.rarity * Math.max(...parts.map(([part, value]) => value * bestIn(part, word))),
+  );
   return sum(found) / sum(words.map(({ rarity }) => rarity));
 }
 

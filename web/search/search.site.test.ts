@@ -132,13 +132,27 @@ test.each([
   ['tryTimeoutMs', /#retrypolicy$/],
   ['npx zootrope break', /^manual-reference-commands-break$/],
   ['connect()', /^manual-reference-client.*#connect$/],
-  ['job ran twice', /^runs-twice$/],
-  ['lock never released', /^orphan-lock$/],
 ])('in the manual, “%s” leads to %s', (query, first) => {
   expect(found(query, true)[0]).toMatch(first);
 });
 
+test.each([
+  ['job ran twice', 'runs-twice'],
+  ['lock never released', 'orphan-lock'],
+])('in the manual, “%s” leads to three of its pages, and then to %s', (query, lesson) => {
+  const page: unknown = expect.stringMatching(/^manual/);
+  expect(found(query, true).slice(0, 4)).toEqual([page, page, page, lesson]);
+});
+
+test.each([
+  ['can I install it with pnpm', /^manual-start-install/],
+  ['how do I add it to Docusaurus', /^manual-embedding-docusaurus/],
+])('outside the manual, “%s” leads to %s', (query, first) => {
+  expect(found(query)[0]).toMatch(first);
+});
+
 test('a task that sounds like a symptom shows its guide among the first three', () => {
+  expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-tls#use-a-key-store');
   expect(found('two replicas').slice(0, 3)).toContain('manual-testing-replicas');
 });
 

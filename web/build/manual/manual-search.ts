@@ -8,6 +8,7 @@ import { allTokens, headingIds, plainText, tokensOf } from './tokens.ts';
 /** Phrases that name a page. They also rank it among the lessons. */
 const keywords: Readonly<Record<string, string>> = {
   manual: 'README, source code, licence, license',
+  'manual-changelog': 'what is new, what changed, release notes',
   'manual-start-install': 'install, installation, npm, npx, getting started',
   'manual-embedding': 'embed, docs, documentation, blog, slides, wiki, iframe, web component',
   'manual-command-line': 'CLI, terminal',
@@ -129,7 +130,8 @@ function sectionsOf(page: ManualPage): SearchedSection[] {
 
 /** A heading may list several names. The headings of faults are prose, such as “Restart or crash”. */
 function namesOf(heading: Tokens.Heading, { name }: ManualPage): string[] {
-  return name === 'manual-reference-faults' ? heading.text.toLowerCase().split(' or ') : codeIn(heading.tokens);
+  if (name === 'manual-reference-faults') return heading.text.toLowerCase().split(' or ');
+  return heading.text.startsWith('`') ? codeIn(heading.tokens) : [];
 }
 
 const codeIn = (tokens: readonly Token[]): string[] =>

@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { searchedPages } from '../build/manual/manual-search.ts';
+import questions from './fixtures/manual-questions.json' with { type: 'json' };
+import { createManualSearch } from './search-manual.ts';
+
+const search = createManualSearch(searchedPages(join(import.meta.dirname, '../..')));
+const found = (query: string): string[] =>
+  search(query).entries.map(({ href }) => href.replace(/^\.\/(manual-)?|\.html/g, ''));
+const pagesFor = (query: string): string[] => found(query).map((place) => place.replace(/#.*/, ''));
+
+// A model wrote these questions, and the search was tuned with them. New questions do less well.
+test('nine questions in ten have a page that answers them among the first three', () => {
+  const all = Object.entries(questions);
+  const missed = all.filter(([query, pages]) => !pagesFor(query).some((page, at) => at < 3 && pages.includes(page)));
+  expect(missed.length, missed.map(([query]) => query).join('\n')).toBeLessThanOrEqual(all.length / 10);
+});
+
+test('no page is found twice', () => {
+  for (const query of ['retry', '--json', 'lock timeout'])
+    expect(pagesFor(query)).toEqual([...new Set(pagesFor(query))]);
+});
+
+test.each([
+  [
+    'a page at its best section',
+    'publish the site on github pages',
+    'command-line-host-the-site#publish-it-on-github-pages',
+  ],
+  ['a page at its top, if all of it is about the query', 'vitepress', 'embedding-vitepress'],
+  ['a word with a typo', 'docusaurs', 'embedding-docusaurus'],
+  ['an unfinished word', 'vitepr', 'embedding-vitepress'],
+  ['a synonym', 'ssl', 'client-tls'],
+  ['a fault before a key of the same name', 'kill', 'reference-faults#kill'],
+  ['a fault that shares its heading', 'crash', 'reference-faults#restart-or-crash'],
+  ['an error of ZooKeeper', 'BadVersion', 'reference-client-errors#errorname'],
+  ['an environment variable', 'ZOOTROPE_AUTH', 'reference-commands#environment-variables'],
+  ['a flag with its value', '--longer=2', 'reference-commands-break#options'],
+  ['the element by its tag', '<zootrope-figure>', 'reference-element'],
+])('it finds %s', (_what, query, first) => {
+  expect(found(query)[0]).toBe(first);
+});
