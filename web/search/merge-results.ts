@@ -34,7 +34,7 @@ function inOrder(site: SearchResults, manual: ManualResults, isInManual: boolean
   if (manual.fits && !site.fits) return pages;
   // The manual's own search says more exactly where to look than a whole topic does.
   if (manual.fits && site.entries[0]?.kind === 'guide') return joined([pages[0]!, ...fitting], pages.slice(1), 3);
-  return joined(site.entries, pages, manual.fits || !site.fits ? 2 : site.entries.length);
+  return joined(site.entries, pages, manual.fits ? 2 : site.entries.length);
 }
 
 /** @param rivalAt the place for the best of `trailing`, which may be what was meant. */

@@ -152,7 +152,7 @@ test.each([
 });
 
 test('a task that sounds like a symptom shows its guide among the first three', () => {
-  expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-tls#use-a-key-store');
+  expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-tls.html#use-a-key-store');
   expect(found('two replicas').slice(0, 3)).toContain('manual-testing-replicas');
 });
 
