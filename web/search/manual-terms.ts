@@ -3,9 +3,11 @@ import { isMeaningful, wordsIn } from './words.ts';
 
 /** They make a sentence a question, and say nothing of its subject. */
 const fillers = new Set(
-  `actually also am any anyone anything being could did doing else ever getting he here him his im into ive just let like may might mine
-  much must need needs please possible really she should some somehow something them these those too us very via want way were where
-  whats who would`.split(/\s+/),
+  `actually also am any anyone anything ask being could did doing else ever exactly getting he here him his im into
+  ive just know let like may might mine much must need needs please possible properly really she should some
+  somehow something specific them these thing things those too us very via want way were whats where who would`.split(
+    /\s+/,
+  ),
 );
 
 const negation = /\b(?:(?:do|does|did|is|are|was|were|has|have|should|would|could|wo|ca)n['’]?t|cannot)\b/gi;

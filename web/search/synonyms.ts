@@ -15,7 +15,7 @@ const groups = `
   partition netsplit disconnect
   fault failure outage chaos
   error exception throw
-  fail break broken wrong
+  fail break broke broken wrong
   bug race counterexample
   claim invariant assertion property
   expect assert
@@ -43,6 +43,12 @@ const groups = `
   save export download
   show display see view
   run ran execute
+  send sent
+  build built
+  freeze froze frozen
+  catch caught
+  keep kept
+  multiple several many
   write wrote written
   hold held holder owner
   choose pick select
