@@ -1,7 +1,7 @@
 import type { SearchedPage, SearchedSection } from '../build/search-entry.ts';
 import { manualTermsIn } from './manual-terms.ts';
 
-export interface Place {
+export interface ManualPlace {
   page: SearchedPage;
   section: SearchedSection;
 }
@@ -16,7 +16,7 @@ const phraseOf = (text: string): string => manualTermsIn(text).join(' ');
  * @returns a search for the headings that a query names. First come those that are the query. Then the pages that have it as their title
  * or as a keyword, the names that it ends (`kill` of `fault.kill`), the sections that declare it (types first), and the names that it begins.
  */
-export function createNameSearch(pages: readonly SearchedPage[]): (query: string) => Place[] {
+export function createNameSearch(pages: readonly SearchedPage[]): (query: string) => ManualPlace[] {
   const places = pages.flatMap((page) => page.sections.map((section) => ({ page, section })));
   const reference = places.filter(({ page }) => page.kind === 'reference');
   const tops = pages
@@ -25,7 +25,7 @@ export function createNameSearch(pages: readonly SearchedPage[]): (query: string
       const section = page.sections[0]!;
       return { page, section, phrases: [section[1], ...page.keywords.split(',')].map(phraseOf) };
     });
-  const headed = (isMatch: (heading: string) => boolean, among = reference): Place[] =>
+  const headed = (isMatch: (heading: string) => boolean, among = reference): ManualPlace[] =>
     among.filter(({ section: [, heading] }) => isMatch(heading));
 
   return (query) => {

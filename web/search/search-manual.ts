@@ -1,6 +1,6 @@
 import MiniSearch from 'minisearch';
 import type { SearchedPage, SearchEntry } from '../build/search-entry.ts';
-import { createNameSearch, isCodeLike, type Place } from './find-name.ts';
+import { createNameSearch, isCodeLike, type ManualPlace } from './find-name.ts';
 import { manualTermsIn } from './manual-terms.ts';
 import type { ManualSearch } from './merge-results.ts';
 import { synonymsOf } from './synonyms.ts';
@@ -38,7 +38,7 @@ interface Word {
   rarity: number;
 }
 
-interface Match extends Place {
+interface Match extends ManualPlace {
   score: number;
   /** How much of the query its section has, from 0 to 1. */
   share: number;
@@ -137,7 +137,7 @@ function rank(pages: readonly SearchedPage[], words: readonly Word[]): Match[] {
 const worth = { heading: 1, lead: 0.8, text: 0.6, page: 0.7 };
 
 /** @returns how much of the query a section has, from 0 to 1. */
-function shareIn({ page, section: [id, heading, lead, stems] }: Place, words: readonly Word[]): number {
+function shareIn({ page, section: [id, heading, lead, stems] }: ManualPlace, words: readonly Word[]): number {
   const parts: [string[], number][] = [
     [manualTermsIn(id ? heading : `${heading} ${page.keywords}`), worth.heading],
     [manualTermsIn(lead), worth.lead],
@@ -155,7 +155,7 @@ const bestIn = (stems: readonly string[], word: Word): number =>
 
 const titleOf = ({ sections }: SearchedPage): string => sections[0]![1];
 
-function entryOf({ page, section: [id, heading, lead] }: Place): SearchEntry {
+function entryOf({ page, section: [id, heading, lead] }: ManualPlace): SearchEntry {
   const topic = page.topic === heading ? 'Manual' : page.topic;
   return {
     kind: 'guide',
