@@ -3,8 +3,13 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
 const core = `${process.argv[2]}/dist/core`;
-/** In 0.6.0, the folders of `authoring` and `pictures` are directly in core. */
-const placeOf = (path) => (existsSync(`${core}/authoring`) ? path : path.replace(/^(authoring|pictures)\//, ''));
+/** Up to 0.7.0, painters are in `frame`. In 0.6.0, the folders of `authoring` and `pictures` are directly in core. */
+function placeOf(path) {
+  const earlier = path.replace(/^pictures\//, 'pictures/frame/');
+  const places = [path, earlier, earlier.replace(/^(authoring|pictures)\//, '')];
+  return places.find((place) => existsSync(`${core}/${place}.js`)) ?? path;
+}
+
 export const built = (path) => import(pathToFileURL(`${core}/${placeOf(path)}.js`).href);
 export const { openDesignSandbox } = await built('node/sandbox');
 export const { loadDesign } = await built('authoring/design/load-design');
