@@ -1,10 +1,13 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { askedAs } from '../build/manual/asked-as.ts';
 import { searchedPages } from '../build/manual/manual-search.ts';
 import questions from './fixtures/manual-questions.json' with { type: 'json' };
 import { createManualSearch } from './search-manual.ts';
 
-const search = createManualSearch(searchedPages(join(import.meta.dirname, '../..')));
+const root = join(import.meta.dirname, '../..');
+const search = createManualSearch(searchedPages(root));
 const found = (query: string): string[] =>
   search(query).entries.map(({ href }) => href.replace(/^\.\/(manual-)?|\.html/g, ''));
 const pagesFor = (query: string): string[] => found(query).map((place) => place.replace(/#.*/, ''));
@@ -14,6 +17,10 @@ test('nine questions in ten have a page that answers them among the first three'
   const all = Object.entries(questions);
   const missed = all.filter(([query, pages]) => !pagesFor(query).some((page, at) => at < 3 && pages.includes(page)));
   expect(missed.length, missed.map(([query]) => query).join('\n')).toBeLessThanOrEqual(all.length / 10);
+});
+
+test('every page that has readers’ words exists', () => {
+  expect(Object.keys(askedAs).filter((file) => !existsSync(join(root, file)))).toEqual([]);
 });
 
 test('no page is found twice', () => {

@@ -20,7 +20,8 @@ const groups = `
   claim invariant assertion property
   expect assert
   check verify validate prove
-  simulate fake mock stub emulate
+  skew drift
+  simulate simulator fake mock stub emulate
   design model protocol algorithm
   sentence english scenario
   incident postmortem outage

@@ -89,7 +89,7 @@ export const askedAs: Readonly<Record<string, string>> = {
   'docs/machines/inspector.md': 'debug, devtools, live',
   'docs/machines/job-under-a-lock.md':
     'cron, scheduled, only one instance, singleton, lock lost midway, per key, per user',
-  'docs/machines/limit-load.md': 'throttle, per second, concurrency, queue, backpressure, in flight',
+  'docs/machines/limit-load.md': 'throttle, requests at once, per second, concurrency, queue, backpressure, in flight',
   'docs/machines/machine-as-work.md': 'multi-step, child machine, nested',
   'docs/machines/progress.md': 'React, loading indicator, status',
   'docs/machines/run-alone.md': 'low level, directly, bare',
