@@ -14,7 +14,7 @@ test(
     await view(page, 'Timeline').click();
     await page.getByRole('button', { name: /^Bo: add a fault/ }).click({ position: { x: 220, y: 20 } });
     await page.getByRole('menuitem', { name: 'Freeze' }).click();
-    await expect(heading(page)).toContainText('No harm done');
+    await expect(heading(page)).toContainText('happens to write first');
 
     const handle = page.getByRole('slider', { name: 'How long it lasts for Bo' });
     await expect(handle).toHaveAttribute('aria-valuetext', '20 s');
