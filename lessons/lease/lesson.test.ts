@@ -9,6 +9,7 @@ import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import { hasHappened } from '../../core/pictures/stage/track.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import lesson from './lesson.ts';
+import { saveInTime, wakesAtZero } from './readings.ts';
 
 test('claims that can fail do', () => {
   const brokenIn = (id: string, knobs: Record<string, number>) =>
@@ -103,4 +104,18 @@ test.each([
     decisions: [{ type: 'fault', fault: { type: 'pause', process: 'ana', fromMs, toMs: fromMs + 5000 } }],
   });
   expect(lesson.story.goal(trace).verdict).toBe(verdict);
+});
+
+test.each([
+  [2000, 9100, false],
+  [3000, 10_100, true],
+  [3500, undefined, true],
+])('after a freeze of %i ms, Ana saves in time at %s; her own count has run out: %s', (forMs, savesMs, isAtZero) => {
+  const trace = play(lesson, {
+    ...choicesOf(lesson, variantOf(lesson, 'corrected'), { lateMs: 0, lost: 0, workMs: 2300 }),
+    decisions: [{ type: 'fault', fault: { type: 'pause', process: 'ana', fromMs: 7100, toMs: 7100 + forMs } }],
+  });
+  const save = saveInTime(trace);
+  expect(save && Math.round(save.atMs / 100) * 100).toBe(savesMs);
+  expect(wakesAtZero(trace)).toBe(isAtZero);
 });

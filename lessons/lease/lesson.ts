@@ -15,7 +15,17 @@ import { luck } from '../kit/outcome/work.ts';
 import { careful, naive, replicated, workers } from './cast.ts';
 import { everyHolderWrites, whyLucky } from './checks.ts';
 import { rounds } from './lanes.ts';
-import { boWaitMs, decisionsOf, handedOver, idleMs, overstayMs, usableMs, writeWithoutLease } from './readings.ts';
+import {
+  boWaitMs,
+  decisionsOf,
+  handedOver,
+  idleMs,
+  overstayMs,
+  saveInTime,
+  usableMs,
+  wakesAtZero,
+  writeWithoutLease,
+} from './readings.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),
@@ -73,6 +83,7 @@ export default lesson({
     'last-write': last(hears('resource', 'write')),
     'ana-stops': emits('ana/lock', 'lost'),
     'handed-over': { find: handedOver },
+    'saves-in-time': { find: saveInTime },
     'write-without-lease': { find: writeWithoutLease },
     'write-refused': { find: (trace) => writesOf(trace).find(({ isAccepted }) => !isAccepted)?.step },
   },
@@ -88,6 +99,7 @@ export default lesson({
     'few-rounds': (trace) => decisionsOf(trace).length <= 3,
     'long-delay': (trace) => trace.header.knobs['lateMs']! >= 3500,
     'long-wait': (trace) => boWaitMs(trace) >= 4000,
+    'wakes-at-zero': wakesAtZero,
     'work-done': (trace) => everyHolderWrites(trace).verdict === 'holds',
   },
   numbers: { boWaitMs, idleMs, overstayMs, usableMs, rounds: (trace) => decisionsOf(trace).length },

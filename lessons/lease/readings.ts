@@ -35,6 +35,20 @@ export function boWaitMs(trace: Trace): number {
   return asked ? toTenths((belief?.fromMs ?? trace.records.at(-1)!.atMs) - asked.atMs) : 0;
 }
 
+const wakesMs = (trace: Trace): number => faultIntervals(trace, 'pause', 'ana')[0]?.toMs ?? Infinity;
+
+/** @returns Ana's first write after her freeze, if the server still counts the lease as hers. */
+export function saveInTime(trace: Trace): Step | undefined {
+  const fromMs = wakesMs(trace);
+  const toMs = expiryMs(trace);
+  return writesOf(trace).find(({ who, atMs }) => who === 'ana' && atMs >= fromMs && atMs < toMs)?.step;
+}
+
+/** Whether Ana's own count runs out while she is frozen. */
+export function wakesAtZero(trace: Trace): boolean {
+  return stepsWith(trace, 'lost', 'ana/lock')[0]?.atMs === wakesMs(trace);
+}
+
 export function writeWithoutLease(trace: Trace): Step | undefined {
   return writesOf(trace).find(({ who, atMs }) => who === 'ana' && atMs > expiryMs(trace))?.step;
 }
