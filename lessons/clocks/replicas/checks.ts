@@ -1,7 +1,13 @@
 import { harmAt } from '../../../core/analysis/check/harm.ts';
 import { type Check, didNotHappen } from '../../../core/analysis/check/verdict.ts';
-import { finallyStored, replicatedWritesOf } from '../../../core/analysis/facts/replicated-writes.ts';
+import {
+  finallyStored,
+  type EnteredWrite,
+  type ReplicatedWrites,
+  replicatedWritesOf,
+} from '../../../core/analysis/facts/replicated-writes.ts';
 import { isComplete, stepsOf } from '../../../core/analysis/facts/steps.ts';
+import { nameOf } from '../../../core/text/names.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { recordOf, topic } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
@@ -11,11 +17,18 @@ export function hasReplicas(trace: Trace): boolean {
   return stepsOf(trace, 'db').length > 0;
 }
 
+/** @returns the write that was made last, if a replica has stored it and its writer was never told. */
+function unconfirmedIn(facts: ReplicatedWrites): EnteredWrite | undefined {
+  const write = facts.writes.at(-1);
+  if (!write || write.saved) return undefined;
+  return replicas.some((replica) => finallyStored(facts, replica).includes(write.id)) ? write : undefined;
+}
+
 /** Of the writes that were reported as saved, both replicas end up with the one that was made last. */
 export const lastSaveKept: Check = (trace) => {
   const facts = replicatedWritesOf(trace);
   const last = facts.writes.findLast(({ saved }) => saved);
-  if (!last || !isComplete(trace)) return { verdict: 'unknown' };
+  if (!last || !isComplete(trace) || unconfirmedIn(facts)) return { verdict: 'unknown' };
   const lacking = replicas.filter((replica) => !finallyStored(facts, replica).includes(last.id));
   if (lacking.length === 0) return { verdict: 'holds' };
   const hasSeen = (replica: string): boolean =>
@@ -39,7 +52,13 @@ export const correctionLost: Check = (trace) => {
 export const lastSave: OutcomeReader = (trace) => {
   const goal = lastSaveKept(trace);
   const note = topic('last-write', 'Last write kept');
-  const last = replicatedWritesOf(trace).writes.findLast(({ saved }) => saved);
+  const facts = replicatedWritesOf(trace);
+  const unconfirmed = unconfirmedIn(facts);
+  if (unconfirmed)
+    return [
+      note('open', 'not confirmed', `${nameOf(unconfirmed.who)} isn’t told that the ${unconfirmed.id} is saved.`),
+    ];
+  const last = facts.writes.findLast(({ saved }) => saved);
   if (!last || goal.verdict === 'unknown') return [note('open', 'nothing is saved', 'Nothing is saved.')];
   const what = `The ${last.id}`;
   if (goal.verdict === 'holds') return [note('well', 'yes', `${what} is kept.`)];

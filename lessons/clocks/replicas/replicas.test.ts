@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { claimed } from '../../../core/analysis/check/fixtures/played.ts';
 import { finallyStored, replicatedWritesOf } from '../../../core/analysis/facts/replicated-writes.ts';
+import { choose } from '../../kit/choose.ts';
 import { runOf } from '../../kit/fixtures/means.ts';
 import { whatHappened } from '../../kit/outcome/outcome.ts';
+import { play } from '../../kit/run.ts';
 import { stageFor } from '../../kit/stage.ts';
 import { drawDanger } from '../../kit/story/fifty-runs.ts';
 import lesson from '../lesson.ts';
@@ -33,6 +35,15 @@ test.each([
 test('compare-and-set refuses a typo that comes late, and that loses nothing', () => {
   const decisions = ['pause:ana@4900-9000'];
   expect(claimed('clocks/replicas-versioned', 'correction-kept', { decisions }).verdict).toBe('holds');
+});
+
+test('a write that replaces the saved one loses nothing, even if its answer is lost', () => {
+  const answer = runOf(lesson, 'replicas-versioned').records.find(
+    (record) => record.kind === 'send' && record.message.type === 'answer',
+  )!;
+  const trace = play(lesson, choose(lesson, { variant: 'replicas-versioned', decisions: [`drop:${answer.seq}`] }));
+  expect(finallyStored(replicatedWritesOf(trace), 'east')).toEqual(['correction']);
+  expect(whatHappened(lesson, trace).says).toBe('Bo isn’t told that the correction is saved.');
 });
 
 test('the steps tell a refused save from beginning to end', () => {
