@@ -152,6 +152,7 @@ export const wrong: number = clientPresets;
 const ownFixtures = `import { mergeTests, test as base } from 'playwright/test';
 import { connect } from 'zootrope/client';
 import { expect, test as zooTest } from 'zootrope/playwright';
+import { unlessGone } from '../suite/processes.ts';
 const test = mergeTests(base.extend<{ path: string }>({ path: '/lock' }), zooTest);
 test.use({ zooOptions: { check: '/report under /lock' } });
 test('check broken after the last verdict', async ({ zoo, path }) => {
@@ -400,7 +401,7 @@ for (const command of ['serve', 'site'])
       // The pipe stays open for as long as the server runs.
       await expect.poll(() => npx.stdout.closed).toBe(true);
     } finally {
-      if (!npx.stdout.closed) process.kill(-npx.pid!);
+      if (!npx.stdout.closed) unlessGone(() => process.kill(-npx.pid!));
     }
     rmSync(folder, { recursive: true });
   });

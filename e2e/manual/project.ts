@@ -7,6 +7,7 @@ import { delimiter, dirname, join } from 'node:path';
 import tools from '../package.json' with { type: 'json' };
 import { outsidePlaywright } from '../playwright/playwright-project.ts';
 import { findHeadlessChromium } from '../servers/find-browsers.ts';
+import { unlessGone } from '../suite/processes.ts';
 import { root } from './read-page.ts';
 
 const ownPackages = ['xstate', 'playwright', 'vitest', '@types/node', '@statelyai/inspect'];
@@ -79,7 +80,7 @@ export class Project {
     });
     const closed = once(child, 'close') as Promise<[number | null]>;
     const stop = () => {
-      if (!child.stdout.closed) process.kill(-child.pid!, 'SIGKILL');
+      if (!child.stdout.closed) unlessGone(() => process.kill(-child.pid!, 'SIGKILL'));
       return closed;
     };
     this.#stops.push(stop);

@@ -85,7 +85,7 @@ function familyOf(root: number): Process[] {
 }
 
 /** A process can end at any moment. Also, some kernels have no autogroups, and Linux limits how often their weights may change. */
-function unlessGone(act: () => void): void {
+export function unlessGone(act: () => void): void {
   try {
     act();
   } catch (error) {
