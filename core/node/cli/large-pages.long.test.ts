@@ -9,7 +9,7 @@ const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const fence = '\n\n```zootrope\nshop pays the bank\nexpect 1 charge\n```\n';
-const element = '<zootrope-figure>shop pays the bank</zootrope-figure>';
+const element = '<zootrope-figure>shop pays the bank. expect 1 charge</zootrope-figure>';
 const pageBytes = 16_000_000;
 
 const pages = [
