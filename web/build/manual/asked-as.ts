@@ -11,7 +11,8 @@ export const askedAs: Readonly<Record<string, string>> = {
     'ConnectionLoss, NoNode, NodeExists, catch, error code, too big, size limit, did the write happen',
   'docs/client/failed-connection.md': 'cannot connect, ECONNREFUSED, ENOTFOUND, hangs at startup',
   'docs/client/follow.md': 'live reload, cache, dynamic config',
-  'docs/client/late-writes.md': 'GC pause, zombie, stale holder, two holders, data corruption',
+  'docs/client/late-writes.md':
+    'GC pause, zombie, stale holder, two holders, two workers at the same time, lock lost, data corruption',
   'docs/client/leader.md': 'failover, standby, step down, resign, still the leader, lost leadership, exactly one',
   'docs/client/locks.md':
     'acquire, release, timeout, give up waiting, try lock, read-write lock, reentrant, several workers at once, N at a time, permits',
@@ -32,7 +33,7 @@ export const askedAs: Readonly<Record<string, string>> = {
   'docs/command-line/scripts.md': 'parse, automate, jq, stdin, return code',
   'docs/command-line/search-limits.md': 'found nothing, proof, guarantee, exhaustive, takes too long',
   'docs/embedding.md': 'Confluence, Notion',
-  'docs/embedding/adapt-a-lesson.md': 'own wording, translate, labels',
+  'docs/embedding/adapt-a-lesson.md': 'own wording, translate, labels, change the names',
   'docs/embedding/ci.md': 'GitHub Actions, GitLab, fail the build, pull request, stale, out of date, lint, pre-commit',
   'docs/embedding/designs.md': 'custom, own system, own algorithm',
   'docs/embedding/element.md':
@@ -172,7 +173,7 @@ export const askedAs: Readonly<Record<string, string>> = {
   'docs/your-design/crashes.md': 'volatile, durable, lost state, reboot',
   'docs/your-design/faults.md': 'drop, duplicate, delay, reorder, crash, partition, clock skew',
   'docs/your-design/first-design.md': 'tutorial, hello world, race condition',
-  'docs/your-design/limits.md': 'import, npm package, too big, too long',
+  'docs/your-design/limits.md': 'import, npm package, too big, too long, slow search',
   'docs/your-design/pictures.md': 'cluttered, too long, label, comment, highlight, simplify',
   'docs/your-design/retries.md': 'model a client',
   'docs/your-design/stores.md': 'database, key-value, TTL, SETNX, Lua',

@@ -19,6 +19,7 @@ const keywords: Readonly<Record<string, string>> = {
     draw a delayed message overtaking another`,
   'manual-your-design-checking-a-fix':
     'is my fix good, is my fix correct, check or verify or prove a fix, does my patch work',
+  'manual-writing-a-lesson': 'write my own lesson, new lesson',
   'manual-testing': 'test my lock code, integration test, fake ZooKeeper, mock ZooKeeper, fault injection, chaos, CI',
   'manual-testing-faults': 'freeze my service in a test',
   'manual-testing-calls': `test my retry code, unit test, mock server, fake timers, fault injection, axios, fetch, undici, HTTP client, SDK,
