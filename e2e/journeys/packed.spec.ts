@@ -22,6 +22,7 @@ import { readPage } from '../manual/read-page.ts';
 import { outsidePlaywright, runPlaywright, useFreePorts } from '../playwright/playwright-project.ts';
 import { servePage } from '../servers/serve-page.ts';
 import { startServe } from '../servers/start-serve.ts';
+import { unlessGone } from '../suite/processes.ts';
 
 const repository = join(import.meta.dirname, '../..');
 const element = 'zootrope/embed/zootrope-figure.js';
@@ -152,7 +153,6 @@ export const wrong: number = clientPresets;
 const ownFixtures = `import { mergeTests, test as base } from 'playwright/test';
 import { connect } from 'zootrope/client';
 import { expect, test as zooTest } from 'zootrope/playwright';
-import { unlessGone } from '../suite/processes.ts';
 const test = mergeTests(base.extend<{ path: string }>({ path: '/lock' }), zooTest);
 test.use({ zooOptions: { check: '/report under /lock' } });
 test('check broken after the last verdict', async ({ zoo, path }) => {
