@@ -53,6 +53,7 @@ for (const name of ['two-holders', 'write', 'incident'])
       });
       await page.goto(`${name}.html`);
       await expect(page.locator('svg text').first()).toBeAttached();
+      if (name === 'write') await expect(page.getByRole('group', { name: 'Assumed' })).toBeVisible();
       expect(await layoutShift(page)).toBe(0);
     }
   });

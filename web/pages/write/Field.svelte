@@ -297,4 +297,10 @@
       display: none;
     }
   }
+  /* Beside the figure, the assumptions take three lines. */
+  @media (min-width: 901px) {
+    .field {
+      --controls: 130px;
+    }
+  }
 </style>
