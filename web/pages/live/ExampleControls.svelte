@@ -1,0 +1,52 @@
+<!-- The buttons with which a reader breaks the example of `zootrope watch --example`. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { ExampleControls } from '../../../core/text/example-controls.ts';
+
+  const { onpress }: { onpress: () => void } = $props();
+
+  let controls = $state.raw<ExampleControls>();
+
+  async function ask(path: string, method: 'GET' | 'POST'): Promise<void> {
+    try {
+      controls = (await (await fetch(path, { method })).json()) as ExampleControls;
+    } catch {
+      controls = { hint: 'The example has ended. To start it again, run “npx zootrope watch --example”.', buttons: [] };
+    }
+  }
+
+  function press(id: string): void {
+    onpress();
+    void ask(`/example/${id}`, 'POST');
+  }
+
+  onMount(() => void ask('/example', 'GET'));
+</script>
+
+<section class="no-print" aria-label="Break the example">
+  <div class="buttons">
+    <!-- Keyed by place, so that a button keeps the focus when it turns into its opposite. -->
+    {#each controls?.buttons ?? [] as { id, label }, place (place)}
+      <button type="button" class={{ primary: place === 0 }} onclick={() => press(id)}>{label}</button>
+    {/each}
+  </div>
+  <p role="status">{controls?.hint}</p>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: 8px;
+  }
+
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+
+  p {
+    margin: 0;
+    color: var(--soft);
+  }
+</style>
