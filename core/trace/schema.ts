@@ -46,6 +46,17 @@ export const headerSchema = v.object({
   program: v.optional(v.object({ code: v.string(), store: v.optional(v.string()) })),
   design: v.optional(v.object({ code: v.string() })),
   decisions: v.optional(v.array(v.string())),
+  cast: v.optional(v.record(v.string(), v.object({ machine: name, input: v.record(v.string(), json) }))),
+  recording: v.optional(
+    v.object({
+      zeroMs: v.number(),
+      fromMs: instant,
+      isObserved: v.boolean(),
+      locks: v.array(v.object({ path: v.string(), turns: count })),
+      lock: v.optional(v.string()),
+      pids: v.record(v.string(), v.array(count)),
+    }),
+  ),
   world: v.picklist(['sim', 'live', 'tap']),
   vantage: v.picklist(['client', 'omniscient']),
   servers: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
@@ -85,6 +96,7 @@ export const recordSchemas = {
     owner: v.string(),
     data: v.optional(v.string()),
     version: v.optional(v.pipe(v.number(), v.integer())),
+    why: v.optional(v.picklist(['released', 'closed', 'expired', 'unknown'])),
   }),
   session: record('session', {
     change: v.picklist(['opened', 'touched', 'resumed', 'renewed', 'closed', 'expired', 'refused']),
