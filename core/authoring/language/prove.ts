@@ -14,7 +14,7 @@ export interface LineResult {
   line: number;
   text: string;
   verdict: Verdict;
-  /** What happens in the run, whether or not that tests the line. */
+  /** What happens in the run, whether or not that tests the line. Empty if the line itself says it all. */
   says: string;
   /** Some run doesn't meet it, although that run may lack the evidence to refute it. */
   isUnmet: boolean;

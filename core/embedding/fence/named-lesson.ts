@@ -64,11 +64,16 @@ export function playLesson(catalog: Catalog, spec: FenceSpec): NamedLesson {
   };
   const { line } = spec.settings.knobs ?? spec.settings.lesson!;
   const advice = `${says} If that is your point, add the line "expect ${isHarmed ? '' : 'no '}harm".`;
+  // The outcome describes the whole run, so it is no evidence for any one of the lesson's claims.
+  const claimResult = (statement: string, isMet: boolean): LineResult =>
+    isMet
+      ? { ...result(line, statement, true, says), says: '' }
+      : result(line, statement, false, `This run doesn’t show that. Its outcome: ${advice}`);
   const expected =
     own.length > 0
       ? own.map(({ line, text, harm }) => result(line, text, harm === isHarmed, says))
       : verdicts(choices.variant, trace).map(({ statement, verdict }) =>
-          result(line, rename(statement).replace(/\.$/, ''), verdict === 'holds', verdict === 'holds' ? says : advice),
+          claimResult(rename(statement).replace(/\.$/, ''), verdict === 'holds'),
         );
   const editions = wordingsOf(model);
   const outcomesOf = (run: Trace) => editions.map((edition) => rename(whatHappened(edition, run)));

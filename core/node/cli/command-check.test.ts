@@ -122,6 +122,12 @@ test('a fence that names a lesson gets its verdict, which goes out of date with 
   expect(await check(page)).toMatchObject({ exit: 1, stdout: expect.stringContaining('out of date') });
 });
 
+test('a lesson’s claim doesn’t get the evidence of another claim', async () => {
+  const { stdout } = await check(saved('claims.md', fence('lesson: runs-twice')));
+  expect(stdout).toContain('✓ The lock works: at no time do both believe that they hold it\n');
+  expect(stdout).toContain('✓ A customer gets two bills\n');
+});
+
 test('a written verdict that blames the wrong participant is out of date', async () => {
   const text = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
   const checkWith = (verdict: string) => check(saved('names.md', `${fence(text)}\n> True. ${verdict}\n`));

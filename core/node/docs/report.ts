@@ -65,7 +65,11 @@ export function resultLines(
   const isSaidBelow = (says: string): boolean => untested.some((gap) => says.endsWith(gap.says));
   return [
     ...expected.map(({ line, text, verdict, says, failsIn }) =>
-      located(line, verdict, `${text}${failsIn ? ` (${failsIn})` : ''}${isSaidBelow(says) ? '' : `: ${says}`}`),
+      located(
+        line,
+        verdict,
+        `${text}${failsIn ? ` (${failsIn})` : ''}${says === '' || isSaidBelow(says) ? '' : `: ${says}`}`,
+      ),
     ),
     ...untested.map((gap) => located(gap.line, notTested(gap), wordsOf(notTested(gap)))),
   ];
