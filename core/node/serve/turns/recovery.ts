@@ -7,6 +7,8 @@ const limitsMs = {
   reconnect: 10_000,
   /** From when a client is told that its session has expired. Some open another only when they next need it. */
   newSession: 4000,
+  /** For a new session from a client that had none when the test began. ZooKeeper's Java client needs up to 2 s. */
+  onDemand: 2500,
   /** To take again the locks that were held before the test, such as a leader's. */
   reelection: 3000,
   /** To release the locks that the test took. */
@@ -30,7 +32,8 @@ export function planRecovery({ observer, network }: Trial) {
     const hasLeft = (session: string): boolean =>
       observer.successorsOf(session).some((later) => observer.endOf(later) === 'closed');
     // A backend may connect only when it gets its first request, or once for each.
-    const backends = connected.length > 0 ? connected : observer.sessions().filter((session) => !hasLeft(session));
+    const isOnDemand = connected.length === 0;
+    const backends = isOnDemand ? observer.sessions().filter((session) => !hasLeft(session)) : connected;
     const awaited = backends.filter(trial.plan.hasAffected);
     await trial.stop();
     trial.plan.endEffects();
@@ -39,16 +42,16 @@ export function planRecovery({ observer, network }: Trial) {
       await delay(pollMs);
       await waitUntil(() => isServing(trial), limitsMs.reconnect);
     }
-    const returns = await Promise.all(awaited.map((session) => comesBack(session, trial)));
-    if (!hasPassed)
-      dismiss(observer.sessions().filter((session) => connected.length === 0 || observer.isGuest(session)));
+    const returns = await Promise.all(awaited.map((session) => comesBack(session, trial, isOnDemand)));
+    if (!hasPassed) dismiss(observer.sessions().filter((session) => isOnDemand || observer.isGuest(session)));
     const hasLeaders = (): boolean => isSubset(leaderships, observer.heldLocks());
     const isIdle = (): boolean => isSubset(observer.heldLocks(), leaderships);
     await Promise.all([
       waitUntil(hasLeaders, returns.includes(true) ? limitsMs.reelection : 0),
       waitUntil(isIdle, hasPassed ? limitsMs.locksAfterPass : limitsMs.locksAfterFailure),
     ]);
-    return awaited.filter((_, at) => !returns[at]).map(observer.nameOf);
+    // A backend that began the test without a session can begin the next one without a session too.
+    return isOnDemand ? [] : awaited.filter((_, at) => !returns[at]).map(observer.nameOf);
   }
 
   return { run };
@@ -62,14 +65,16 @@ function isServing({ ensemble }: Trial): boolean {
   return ensemble.servers.every((server) => ensemble.isUp(server) && ensemble.status(server).mode !== undefined);
 }
 
-async function comesBack(session: string, { observer, network }: Trial): Promise<boolean> {
+async function comesBack(session: string, { observer, network }: Trial, isOnDemand: boolean): Promise<boolean> {
   const successor = (): string | undefined => observer.successorsOf(session).find(network.isConnected);
   const isBack = (): boolean =>
     observer.endOf(session) === 'closed' ||
     (observer.endOf(session) === undefined && network.isConnected(session)) ||
     successor() !== undefined;
-  await waitUntil(() => isBack() || observer.knowsOfExpiry(session), limitsMs.reconnect);
-  if (observer.knowsOfExpiry(session)) await waitUntil(isBack, limitsMs.newSession);
+  // A client that connects for each job may give up its session without ever asking what became of it.
+  const isOver = (): boolean => (isOnDemand ? observer.endOf(session) !== undefined : observer.knowsOfExpiry(session));
+  await waitUntil(() => isBack() || isOver(), limitsMs.reconnect);
+  if (isOver()) await waitUntil(isBack, isOnDemand ? limitsMs.onDemand : limitsMs.newSession);
   const result = isBack();
   const next = successor();
   if (next !== undefined && observer.endOf(session) !== undefined) observer.replace(session, next);

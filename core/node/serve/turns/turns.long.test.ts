@@ -1,5 +1,8 @@
+import { once } from 'node:events';
 import { describe, expect, test, type TestContext } from 'vitest';
+import { createActor, toPromise } from 'xstate';
 import { clientPresets, connect, type ClientOptions, type ZooKeeper } from '../../client.ts';
+import { sessionOn, withLock } from '../../machines/zookeeper.ts';
 import { listenOnLoopback } from '../../wire/loopback-http.ts';
 import { controlPort, controlsOf } from '../trial/control-port.ts';
 import { startTrial, testSettings } from '../trial/trial.ts';
@@ -136,6 +139,26 @@ describe.concurrent('tests that share an ensemble', () => {
     await zk.close();
     expect((await next()).missing).toEqual([]);
   });
+
+  test.for(['expire shop', 'partition shop\nexpire shop'])(
+    'get no warning after %j of a backend that opens a session for each job',
+    async (fault, context) => {
+      const { trial, shop, next } = await start(context);
+      await shop.close();
+      const { zoo } = await next();
+      const job = withLock(
+        sessionOn(trial.connectString, { name: 'shop', timeoutMs: 4000 }),
+        '/locks/seat-1',
+        async ({ signal }) => {
+          await Promise.all([once(signal, 'abort'), zoo.fault(fault)]);
+        },
+      );
+      await expect(toPromise(createActor(job).start())).rejects.toMatchObject({ error: 'lost' });
+      const beganMs = performance.now();
+      expect((await next()).missing).toEqual([]);
+      expect(performance.now() - beganMs).toBeLessThan(10_000);
+    },
+  );
 
   test('leave no history behind, and lose their access', async (context) => {
     const { trial, control, next, join } = await start(context);
