@@ -16,6 +16,24 @@ import { retoldBeats, stillsFile, stillsSvg } from './reading/stills.ts';
 import { makeStory } from './stories.ts';
 import { type Target, type Targets, targetsFor } from './target.ts';
 
+/** The lessons and primers that lead to `zootrope watch --example`. */
+const shownByExample: Readonly<Record<string, ColumnStory['example']>> = {
+  'how-sessions-work': 'lock',
+  session: 'lock',
+  'how-locks-work': 'lock',
+  'build-a-lock': 'lock',
+  'lock-recipe': 'lock',
+  'thundering-herd': 'lock',
+  'orphan-lock': 'lock',
+  'dead-holder': 'lock',
+  'two-holders': 'lock',
+  lease: 'lock',
+  'runs-twice': 'lock',
+  'which-lock': 'lock',
+  'how-breakers-work': 'breaker',
+  'circuit-breaker': 'breaker',
+};
+
 const stillsStep = ({ id }: Lesson | Primer): string => `stills/${id}`;
 
 /** Stored links to a lesson's `ID-read.html` open the same page, unfolded. @param root the repository. */
@@ -48,6 +66,7 @@ function lessonPage(root: string, source: Lesson | Primer, told: Story<Beat | Po
     minutes: source.minutes,
     counted: storyCard(root, stepOf(id)).beats.map((ids) => ids.map(String)),
     titles: storyTitles,
+    example: shownByExample[id],
   };
   return {
     head: headTags({ name: id, title: `${title} · Zootrope`, heading: story.column.heading, description }),

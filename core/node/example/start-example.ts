@@ -107,7 +107,9 @@ export async function startExample(env: NodeJS.ProcessEnv): Promise<RunningExamp
         frozen === undefined
           ? { id: 'freeze', label: 'Freeze the lock’s holder' }
           : { id: 'wake', label: `Wake ${frozen}` },
-        bank.isDown ? { id: 'bank-up', label: 'Bring the bank back' } : { id: 'bank-down', label: 'Take the bank down' },
+        bank.isDown
+          ? { id: 'bank-up', label: 'Bring the bank back' }
+          : { id: 'bank-down', label: 'Take the bank down' },
       ],
     }),
     async press(id) {

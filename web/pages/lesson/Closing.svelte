@@ -1,9 +1,10 @@
-<!-- What follows a lesson: the next one, other ways into this one, and its sources. -->
+<!-- What follows a lesson: the next one, other ways into this one, the running example, and its sources. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Prose from '../../player/Prose.svelte';
   import type { nextInCourse } from '../course/current-course.ts';
   import type { ColumnStory } from './column-story.ts';
+  import ExampleInvitation from './ExampleInvitation.svelte';
 
   interface Props {
     story: ColumnStory;
@@ -23,5 +24,6 @@
     <span>{inCourse ? inCourse.place : next.question}</span>
   </a>
   {@render children?.()}
+  {#if story.example}<ExampleInvitation subject={story.example} />{/if}
   {#if note && 'html' in note}<div class="note say"><Prose html={note.html} /></div>{/if}
 </div>

@@ -13,6 +13,8 @@ export interface ColumnStory extends Story<ColumnBeat> {
   minutes: number;
   /** The beats that the reader's progress counts, as the home page and courses list them. */
   counted: BeatNumbers<string>;
+  /** Its subject, if `zootrope watch --example` shows that too. */
+  example?: 'lock' | 'breaker' | undefined;
 }
 
 export interface LessonPlace {

@@ -27,7 +27,7 @@
   <div class="buttons">
     <!-- Keyed by place, so that a button keeps the focus when it turns into its opposite. -->
     {#each controls?.buttons ?? [] as { id, label }, place (place)}
-      <button type="button" class={{ primary: place === 0 }} onclick={() => press(id)}>{label}</button>
+      <button type="button" class={{ strong: place === 0 }} onclick={() => press(id)}>{label}</button>
     {/each}
   </div>
   <p role="status">{controls?.hint}</p>
