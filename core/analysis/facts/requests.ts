@@ -36,7 +36,7 @@ export interface OwnRequest {
   /** `POST /v1/charges` */
   target: string;
   key: string | undefined;
-  /** It retries a call with a key that the call hasn't used. */
+  /** It retries a call with a key that the call hasn't used. A service can't tell that of a request over HTTP. */
   isNewKey: boolean;
   /** The step with its answer, or the one at which the code aborted it. */
   ended?: Step;
@@ -53,7 +53,7 @@ export const ownRequestsOf = oncePerTrace((trace): ReadonlyMap<string, OwnReques
     if (step.event.type !== 'requested') continue;
     const key = textOf(step.event, 'key');
     const used = keysByCall.get(callOfTry(id)) ?? new Set();
-    const isNewKey = key !== undefined && used.size > 0 && !used.has(key);
+    const isNewKey = !trace.header.ownCode?.onDemand && key !== undefined && used.size > 0 && !used.has(key);
     const request = { id, sent: step, target: textOf(step.event, 'payload') ?? '', key, isNewKey };
     requests.set(id, request);
     keysByCall.set(callOfTry(id), used.add(key));

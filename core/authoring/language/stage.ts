@@ -15,7 +15,11 @@ import { harmsOf } from './judge/harms.ts';
 import { occurrences } from './judge/occurrences.ts';
 import { coverageOf } from './judge/untested.ts';
 import { headlineOf } from './judge/verdict.ts';
-import { verdictOfCalls } from './own-code/calls-verdict.ts';
+import { countsCharges, verdictOfCalls } from './own-code/calls-verdict.ts';
+import { topicsOf } from './own-code/cautions.ts';
+import { judgeCalls } from './own-code/play-calls.ts';
+import type { Harm } from '../../analysis/check/harm.ts';
+import type { Trace } from '../../trace/record.ts';
 import type { TextRun } from './run.ts';
 
 /** @returns the stage of a text's run; undefined for a text with diagnostics, which has no run. */
@@ -61,8 +65,19 @@ function doubtAbout(played: TextRun): string | undefined {
   return verdict?.status === 'broken' || coverage.untested.length + coverage.caveats.length > 0 ? says : undefined;
 }
 
+/** Over HTTP, which requests belong to one call or order is a guess, so only harm that the verdict rests on is shown. */
+function seenHarms(trace: Trace, harms: readonly Harm[]): Harm[] {
+  const played = judgeCalls(trace);
+  if (verdictOfCalls(played).status !== 'broken') return [];
+  const wrong = played.script.expects.find((_, at) => !played.judged![at]!.holds && !played.judged![at]!.isVacuous);
+  const charges = harms.filter(({ kind }) => kind !== 'failed-call');
+  if (!wrong) return charges.length > 0 ? charges : [...harms];
+  if (countsCharges(wrong)) return charges;
+  return topicsOf(wrong).every((topic) => topic === 'call') ? [] : [...harms];
+}
+
 export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | 'setup'>>): Run {
-  const harms = harmsOf(run, setup);
+  const harms = run.trace.header.ownCode?.onDemand ? seenHarms(run.trace, harmsOf(run, setup)) : harmsOf(run, setup);
   // The text's own figure may end before the run does, and a figure leaves out what happens at its very end.
   const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: run, endMs: run.endMs + 1 };
   return { ...run, harms, actors: setup.actors, figure: timelineOf(run.trace, spec) };

@@ -4,8 +4,9 @@ import { resolve } from 'node:path';
 import { gapOf, verdictOfCalls } from '../../authoring/language/own-code/calls-verdict.ts';
 import { retryAfterCaution, riskCautions } from '../../authoring/language/own-code/cautions.ts';
 import { judgeCalls, withOwnCode } from '../../authoring/language/own-code/play-calls.ts';
+import type { SeenRun } from '../../authoring/language/own-code/seen-steps.ts';
+import { seenStory } from '../../authoring/language/own-code/seen-story.ts';
 import { storyOf } from '../../authoring/language/own-code/story.ts';
-import type { TextRun } from '../../authoring/language/run.ts';
 import { notTested, wordsOf, type Gap, type Verdict } from '../../text/verdict.ts';
 import { writeTrace } from '../../trace/ndjson.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
@@ -31,7 +32,7 @@ export interface CallsResult extends RequestList {
   assert(): void;
 }
 
-export interface LoggedRun extends TextRun {
+export interface LoggedRun extends SeenRun {
   requests: readonly ServiceRequest[];
   /** The status of an answer in which the code looked for a `Retry-After` that wasn't there. */
   lackedRetryAfter?: number | undefined;
@@ -59,7 +60,8 @@ export function resultOf(
   const figure = () => callsPage(played);
   const header = verdict.status === 'unknown' ? undefined : retryAfterCaution(played, given.lackedRetryAfter);
   const remarks = [cause.trim(), ...(verdict.status === 'holds' ? cautions : []), header];
-  const facts = { story: storyOf(played), ...(fault && { fault }), figure };
+  const story = trace.header.ownCode!.onDemand ? seenStory(played) : storyOf(played);
+  const facts = { story, ...(fault && { fault }), figure };
   return publish(verdict, remarks, facts, () => writeTrace(trace), given.requests);
 }
 

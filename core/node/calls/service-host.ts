@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { SeenRun } from '../../authoring/language/own-code/seen-steps.ts';
 import type { Gap } from '../../text/verdict.ts';
-import type { HostedRun } from './calls-pictures.ts';
 import type { CallsResult } from './result.ts';
 import type { TestService } from './service/test-service.ts';
 
@@ -29,6 +29,8 @@ export interface ServiceHost {
   onRequest(request: IncomingMessage, response: ServerResponse): Promise<void> | undefined;
   /** Told whether the port is open, whenever a fault may have changed that. */
   onPort(isOpen: boolean): void;
+  /** Tells the id that a request has got in the run. */
+  onAdmitted(request: IncomingMessage, id: string): void;
   /** Gets the run behind each verdict. */
-  onJudged(played: HostedRun): void;
+  onJudged(played: SeenRun): void;
 }

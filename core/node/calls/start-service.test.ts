@@ -52,7 +52,7 @@ test('what a browser sends by itself is no call, and a page can read Retry-After
 test.each([
   [413, { body: new Uint8Array(17_000_000) }, 'larger than 16 MB'],
   [400, { body: '{"stream":true}' }, 'asks for a stream'],
-  [400, { headers: { 'Zootrope-Caller': 'ap' } }, 'has no caller'],
+  [400, { headers: { 'Zootrope-Caller': 'app' } }, 'rename that header to Zootrope-Client'],
 ])('a request that is refused with %i leaves the run untested', async (status, init, why) => {
   const { url, verdict } = await started('app calls api. api takes 1 ms. expect 1 call');
   await fetch(url);

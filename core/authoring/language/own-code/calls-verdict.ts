@@ -79,8 +79,11 @@ function unprotectedRetryIn({ script, run, setup }: TextRun): Gap[] {
   );
   const failedCalls = new Set(failed.map(({ id }) => callOfTry(id)));
   const isUnprotected = requests.some(
-    ({ id, sent, key, isNewKey }) =>
-      failedCalls.has(callOfTry(id)) && sent.event['attempt'] !== 1 && (key === undefined || isNewKey),
+    ({ id, sent, key }, at) =>
+      failedCalls.has(callOfTry(id)) &&
+      sent.event['attempt'] !== 1 &&
+      (key === undefined ||
+        !requests.some((other, before) => before < at && other.key === key && callOfTry(other.id) === callOfTry(id))),
   );
   const why = isUnprotected ? whyNoSecondCharge(run!, setup!) : undefined;
   if (why === undefined) return [];

@@ -1,4 +1,4 @@
-/** A run of somebody's own code, short enough for a test's failure message. */
+/** A run of somebody's own code under `tryCalls`, short enough for a test's failure message. */
 import { chargesOf } from '../../../analysis/facts/charges.ts';
 import { callOfTry, callOutcomes, type CallOutcome } from '../../../analysis/facts/overload.ts';
 import { connectionErrorOf, httpStatusOf, keyLabel, ownRequestsOf } from '../../../analysis/facts/requests.ts';
@@ -23,7 +23,6 @@ const [firstLines, lastLines] = [14, 6];
 /** Of several calls, it gives the totals and follows those that explain the verdict. */
 export function storyOf(played: TextRun): string {
   const { run, setup, injected } = played as Required<TextRun>;
-  const { offsetMs } = setup;
   const calls = callOutcomes(run.trace, setup.sources!);
   const shown = tellingCalls(calls, played);
   const label = (at: number) => (shown.length > 1 ? `Call ${at + 1}: ` : '');
@@ -33,34 +32,21 @@ export function storyOf(played: TextRun): string {
   const faults = injected.map(({ scheduled, fromMs }) => ({
     atMs: fromMs,
     seq: -1,
-    // The time that the line begins with is on the text's clock.
-    says: `Fault: ${offsetMs === undefined ? scheduled.text.trim() : scheduled.text.trim().replace(/^\d[\d.:]* ?[a-z]*: /, '')}`,
+    says: `Fault: ${scheduled.text.trim()}`,
   }));
   const lines = [...faults, ...told]
     .sort((a, b) => a.atMs - b.atMs || a.seq - b.seq)
-    .map(
-      ({ atMs, says }) =>
-        `${(Math.max(0, atMs + (offsetMs ?? 0)) / 1000).toFixed(2).padStart(7)} s  ${run.capitalize(says)}`,
-    );
+    .map(({ atMs, says }) => storyLine(atMs, run.capitalize(says)));
   const hidden = lines.length - firstLines - lastLines;
   if (hidden > 1) lines.splice(firstLines, hidden, `           … ${counted(hidden, 'more lines')}`);
   return [
     totals(calls, run) + (calls.length > shown.length ? ' One of the calls:' : ''),
     ...lines,
-    ...clockNote(played),
   ].join('\n');
 }
 
-/** An expectation's time stays on the text's clock, so the reader needs both to compare it with the story. */
-function clockNote({ script, setup, run }: TextRun): string[] {
-  if (setup!.offsetMs === undefined) return [];
-  const limitsMs = script.expects.flatMap(({ claim: { bound } }) =>
-    bound && 'atMs' in bound.than ? bound.than.atMs : [],
-  );
-  const limits = [...new Set(limitsMs)]
-    .filter(Number.isFinite)
-    .map((atMs) => ` The text’s ${formatDuration(atMs)} is ${run!.instant(atMs)} here.`);
-  return [`Times count from the start of the test.${limits.join('')}`];
+export function storyLine(atMs: number, text: string): string {
+  return `${(atMs / 1000).toFixed(2).padStart(7)} s  ${text}`;
 }
 
 /** One that loses its body or is charged twice, or else all payments. Of other calls, the one that broke the expectation, or else the slowest. */

@@ -72,8 +72,9 @@ export async function httpService(text: string, options: TestServiceOptions, hos
     );
   const review = async (): Promise<ServiceReview> => {
     await pendingIo();
-    const played = clock.now(() => judge(false)) ?? judge(true);
-    host?.onJudged({ ...played, cutOffMs: closed && run.openAtMs });
+    const judged = clock.now(() => judge(false)) ?? judge(true);
+    const played = { ...judged, cutOffMs: closed && run.openAtMs, facts: new Map(run.facts) };
+    host?.onJudged(played);
     const unfinished = run.whyUnfinished(closed !== undefined);
     const cautions = unfinished === undefined ? riskCautions(played) : [unfinished];
     const { expects } = played.script;
@@ -177,7 +178,7 @@ async function serve(
     clock.start();
     clock.now(() => {
       if (run.downForMs > 0) return run.missed(served);
-      const abort = run.request(served);
+      const abort = run.request(served, (id) => host?.onAdmitted(request, id));
       // The caller may have hung up while its request was being judged.
       if (response.closed) abort();
       else response.once('close', () => clock.now(abort));
@@ -188,12 +189,15 @@ async function serve(
   }
 }
 
+/** @throws {UsageError} if it has the header that 0.8 used for the caller. Ignoring that would credit the request to another. */
 function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
+  if (header('zootrope-caller') !== undefined)
+    throw new UsageError('it has the header Zootrope-Caller; rename that header to Zootrope-Client');
   return {
     method,
     path: pathOf(path),
     key: idempotencyKeyOf(header),
-    caller: header('zootrope-caller'),
+    sender: header('zootrope-client'),
     label: header('zootrope-call'),
   };
 }

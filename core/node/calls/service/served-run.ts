@@ -5,16 +5,18 @@ import type { CallsEvent, CallsRun } from '../../../authoring/language/own-code/
 import { verdictOfCalls } from '../../../authoring/language/own-code/calls-verdict.ts';
 import { CallsTextError } from '../../../authoring/language/own-code/parse-calls.ts';
 import { judgeCalls, openCalls, withOwnCode } from '../../../authoring/language/own-code/play-calls.ts';
+import type { RequestFacts } from '../../../authoring/language/own-code/seen-steps.ts';
 import { parseFaultSentence } from '../../../authoring/language/parse/faults.ts';
 import { hasFault } from '../../../authoring/language/parse/script.ts';
 import { tokenize } from '../../../authoring/language/parse/tokens.ts';
 import { limits } from '../../../authoring/language/parse/limits.ts';
 import { idOfName } from '../../../authoring/language/parse/quotes.ts';
 import type { TextRun } from '../../../authoring/language/run.ts';
-import { suggestOrList } from '../../../text/did-you-mean.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import type { Gap } from '../../../text/verdict.ts';
+import { excerpt } from '../../../text/excerpt.ts';
 import { formatValue } from '../../wire/argument-error.ts';
+import { maxNameLength } from '../../wire/client-name.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { SendRecord, Trace } from '../../../trace/record.ts';
@@ -36,7 +38,8 @@ export interface ServedAttempt {
   method: string;
   path: string;
   key?: string | undefined;
-  caller?: string | undefined;
+  /** What the header `Zootrope-Client` says: a caller of the text, or any other name, such as a replica's. */
+  sender?: string | undefined;
   /** The same for all tries of a call. */
   label?: string | undefined;
 }
@@ -73,6 +76,8 @@ const overLimit = `a run lasts at most ${limits.runMs / 60_000} min, ${limits.tr
 /** A text's run, fed with requests and faults as they come. It has no clock: call `advanceTo` before each input. */
 export class ServedRun {
   readonly log = new RequestLog();
+  /** The senders that requests have named, by the requests' ids. */
+  readonly facts = new Map<string, RequestFacts>();
   readonly #text: string;
   readonly #seed: number;
   readonly #onKill: (() => void) | undefined;
@@ -152,7 +157,7 @@ export class ServedRun {
   }
 
   /** @returns a function to call if the connection closes. @throws {UsageError} */
-  request(request: ServedRequest): () => void {
+  request(request: ServedRequest, onAdmitted?: (id: string) => void): () => void {
     const { answer, signature, hasBody, label, key } = request;
     const call = this.#admit(request);
     const identifiesCall = label !== undefined || key !== undefined;
@@ -163,6 +168,8 @@ export class ServedRun {
       hasLostBody: identifiesCall && this.#bodies.sent(call.id, signature, hasBody, this.#nowMs),
     });
     this.log.add(id, request.logged);
+    this.#noteSender(id, request);
+    onAdmitted?.(id);
     this.#open.set(id, { call, request });
     this.#latestRequests.set(JSON.stringify([call.caller, label, request.method, request.path]), id);
     this.#catchUp();
@@ -177,7 +184,9 @@ export class ServedRun {
   /** Records an attempt that failed because the service was down. @throws {UsageError} */
   missed(attempt: ServedAttempt): void {
     const call = this.#admit(attempt);
-    this.#run.abort(this.#run.request(call.id, { ...attempt, isRefused: true }), 'refused');
+    const id = this.#run.request(call.id, { ...attempt, isRefused: true });
+    this.#noteSender(id, attempt);
+    this.#run.abort(id, 'refused');
   }
 
   /** A request that isn't in the run could have changed the verdict. */
@@ -277,21 +286,24 @@ export class ServedRun {
     return call;
   }
 
+  /** The run credits a request without a name to the text's first caller, which is a guess if there are several. */
+  #noteSender(id: string, { sender }: ServedAttempt): void {
+    if (sender !== undefined) this.facts.set(id, { sender: excerpt(sender, maxNameLength) });
+    else if (this.#run.callers.length > 1) this.facts.set(id, { caller: 'Somebody' });
+  }
+
   #kill(): void {
     for (const id of this.#open.keys()) this.#run.abort(id, 'reset');
     this.#open.clear();
     this.#onKill?.();
   }
 
-  /** A request without a label is drawn as the retry of one that failed. `blindSpots` says if a verdict can't rest on that guess. */
-  #callOf({ caller: name, label }: ServedAttempt): ServedCall {
+  /** A request without a label is taken for the retry of one that failed. `blindSpots` says if a verdict can't rest on that guess. */
+  #callOf({ sender, label }: ServedAttempt): ServedCall {
     const { callers } = this.#run;
-    const caller = name === undefined ? callers[0]! : idOfName(name);
-    if (!callers.includes(caller))
-      throw new UsageError(
-        `the text has no caller ${formatValue(name)}; ${suggestOrList(caller, callers, 'its callers are')}`,
-      );
-    this.#hasGuessedCaller ||= name === undefined && callers.length > 1;
+    const named = callers.find((caller) => sender !== undefined && caller === idOfName(sender));
+    const caller = named ?? callers[0]!;
+    this.#hasGuessedCaller ||= named === undefined && callers.length > 1;
     const busy = new Set([...this.#open.values()].filter(({ isLost }) => !isLost).map(({ call }) => call));
     const continues = (call: ServedCall) => label !== undefined || !(call.hasSucceeded || busy.has(call));
     const known = this.#calls.find((call) => call.caller === caller && call.label === label && continues(call));

@@ -33,10 +33,13 @@ function timeoutNotes(source: SequenceSource): SequenceEntry[] {
   const failing = new Set(failures.map(({ seq }) => episodes.bySeq[seq]));
   return [...tries].flatMap(([{ from, to, sent }, { timeout, number = 1 }]) => {
     if (!timeout) return [];
-    const kind = `Times out after ${formatDuration(timeout.atMs - sent.atMs)}`;
+    const after = `after ${formatDuration(timeout.atMs - sent.atMs)}`;
+    const column = cast.boxOf(from)!.id;
+    // A service sees that a caller closes its connection, but not why.
+    if (run.trace.header.ownCode?.onDemand) return noteEntry(timeout, column, 'plain', `Hangs up ${after}`);
+    const kind = `Times out ${after}`;
     const isInDoubt = paymentRoleOf(cast, to) === 'charge' && number === 1;
     const text = isInDoubt ? `${kind}, and can’t tell whether the card was charged` : kind;
-    const column = cast.boxOf(from)!.id;
     if (!failing.has(episodes.bySeq[timeout.seq]))
       return noteEntry(timeout, column, 'plain', text, { kind, isTimeout: true });
     return noteEntry(timeout, column, 'harm', `${text}. Gives up`);
@@ -52,7 +55,7 @@ function chargeNotes({ run, cast }: SequenceSource): SequenceEntry[] {
     if (column === undefined) return [];
     const key = step.effects.map((effect) => textOf(effect, 'key')).find(Boolean);
     const first = key === undefined ? 'Charges the card' : 'Charges the card, and saves the result under the key';
-    if (!isRepeat) return noteEntry(step, column, 'plain', first);
+    if (!isRepeat || (run.trace.header.ownCode?.onDemand && !harmed.has(step.seq))) return noteEntry(step, column, 'plain', first);
     const text = `Looks like a new payment: charges the card ${nth(count, 'time')}`;
     const kind = 'Charges the card again';
     return noteEntry(step, column, harmed.has(step.seq) ? 'harm' : 'risk', text, { kind });

@@ -60,7 +60,7 @@ function settingsOf(source: SequenceSource, box: StageBox): string[] {
     store !== undefined && writesOf(trace, store).some((write) => !write.isAccepted || write.lateAfter);
   return [
     limit !== undefined && `${limit} tries`,
-    timeouts.size === 1 && `${[...timeouts][0]} timeout`,
+    timeouts.size === 1 && !trace.header.ownCode?.onDemand && `${[...timeouts][0]} timeout`,
     workMs !== undefined && otherWork === undefined && `works ${formatDuration(workMs)}`,
     speed && `takes ${formatDuration(numberOf(speed.event, 'serviceMs') ?? 0)}`,
     expiry && `${formatDuration(sessionsOf(trace).leaseMs.get(expiry.who) ?? 0)} session timeout`,

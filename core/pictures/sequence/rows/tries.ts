@@ -25,6 +25,7 @@ export interface CallTry {
 export function triesOf(cast: StageCast, transfers: readonly Transfer[]): Map<Transfer, CallTry> {
   const timeouts = timeoutsOf(cast);
   const limits = limitsOf(cast);
+  const { ownCode } = cast.run.trace.header;
   const tries = new Map<Transfer, CallTry>();
   /** By caller and call: its latest try. */
   const latest = new Map<string, { end: Instant | undefined; key: unknown }>();
@@ -35,7 +36,8 @@ export function triesOf(cast: StageCast, transfers: readonly Transfer[]): Map<Tr
     const id = `${caller} ${textOf(body, 'call')}`;
     const timeout = timeouts.get(id);
     const limit = limits.get(caller);
-    const retries = (limit ?? 1) > 1 || cast.run.trace.header.ownCode !== undefined;
+    // A service can't see which requests over HTTP are retries.
+    const retries = (limit ?? 1) > 1 || (ownCode !== undefined && !ownCode.onDemand);
     const number = retries ? numberOf(body, 'attempt') : undefined;
     const call = id.replace(/\.\d+$/, '');
     const before = (number ?? 1) > 1 ? latest.get(call) : undefined;

@@ -13,6 +13,9 @@ export function requestsLane(id: string): LaneOf {
     const requests = ownRequestsOf(trace);
     let hasEnded = false;
     const changes = stepsOf(trace, `${id}/code`).flatMap(({ atMs, event, to }): LookChange | [] => {
+      // Over HTTP, a service sees nothing of a caller between its requests.
+      if (trace.header.ownCode?.onDemand && to !== 'calling') return { ...blank, atMs };
+      if (trace.header.ownCode?.onDemand && event.type !== 'requested') return [];
       if (event.type === 'call') hasEnded = false;
       if (hasEnded) return [];
       hasEnded = event.type === 'finished';

@@ -41,7 +41,8 @@ export function requestsCard(trace: Trace, caller: string): CardCode {
 /** A line for each request, and one for its key. */
 function listed(requests: readonly OwnRequest[], trace: Trace): Omit<CardCode, 'timer'> {
   const { listing, line, values }: Omit<CardCode, 'timer'> = { listing: { lines: [] }, line: [[0, 0, -1]], values: [] };
-  const repeat = chargesOf(trace).find(({ isRepeat }) => isRepeat);
+  // Over HTTP, two requests without a key may be for different orders.
+  const repeat = trace.header.ownCode?.onDemand ? undefined : chargesOf(trace).find(({ isRepeat }) => isRepeat);
   for (const [index, { id, sent, ended, target, key, isNewKey }] of requests.entries()) {
     line.push(entry(sent, listing.lines.length));
     listing.lines.push({

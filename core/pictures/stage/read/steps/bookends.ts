@@ -1,4 +1,5 @@
 /** The first and the last sentence of a run. */
+import { ownRequestsOf } from '../../../../analysis/facts/requests.ts';
 import { deathOf } from '../../../../analysis/facts/faults.ts';
 import { effectsIn, isComplete, stepsOf } from '../../../../analysis/facts/steps.ts';
 import { wordsFor } from '../../../words/state-words.ts';
@@ -42,6 +43,7 @@ export function firstSentence(cast: StageCast, wires: readonly StageWire[]): str
   const running = (...ids: readonly string[]) =>
     boxes.filter((box) => ids.some((id) => cast.addressesOf(id).some((address) => cast.boxOf(address) === box)));
   const limit = limitOf(cast, running('model', 'workerQueue')[0]);
+  if (run.trace.header.ownCode?.onDemand) return `${list([...above, ...below])} waits for requests.${limit}`;
   const programs = running('program');
   if (programs.length > 0) return `${list(programs)} ${areMany(programs) ? 'each run' : 'runs'} your code.${limit}`;
   const [machines = [], usual, guard] = purposes.find(([ids]) => areMany(running(...ids))) ?? [];
@@ -83,6 +85,8 @@ export function lastSentence(cast: StageCast, candidates: readonly StepCandidate
   const { harms, verdict } = cast.run;
   if (harms.length > 0) return `the result: ${overwriteEnding(cast) ?? verdict ?? tellHarms(cast, harms).join(' ')}`;
   if (!isComplete(cast.run.trace)) return 'the run is stopped here, before its end.';
+  if (cast.run.trace.header.ownCode?.onDemand)
+    return `in the end, ${chargeEnding(cast) ?? `the service has been sent ${counted(ownRequestsOf(cast.run.trace).size, 'requests')}`}.`;
   const ofData = valueEnding(cast) ?? storeEnding(cast) ?? chargeEnding(cast) ?? replicaEnding(cast);
   return `in the end, ${ofData ?? streamEnding(cast) ?? modelEnding(cast, candidates) ?? stateEnding(cast)}.`;
 }

@@ -117,12 +117,16 @@ class CallTeller {
     const midway = endsMidReply(event) ? ' in the middle of the reply' : '';
     if (event['isReset']) return telling(actor, `${name}’s connection is reset${midway}.`, 'is disconnected');
     if (midway) return telling(actor, `${name} stops reading${midway}.`, 'stops reading');
+    // Over HTTP, a service sees neither why a caller hangs up nor how its call ends.
+    const isRemote = this.#cast.run.trace.header.ownCode?.onDemand === true;
     if (event.type === 'aborted') {
-      const text = `after ${formatDuration(atMs - this.#madeMsOf(event)!)} without an answer, ${name} stops waiting.`;
-      const told = telling(actor, text, 'times out');
-      return isStream ? this.#inStream(episode, told, `times out at ${name}`, 'plain') : told;
+      const after = `after ${formatDuration(atMs - this.#madeMsOf(event)!)} without an answer`;
+      const text = `${after}, ${name} ${isRemote ? 'hangs up' : 'stops waiting'}.`;
+      const told = telling(actor, text, isRemote ? 'hangs up' : 'times out');
+      const fate = isRemote ? `is abandoned by ${name}` : `times out at ${name}`;
+      return isStream ? this.#inStream(episode, told, fate, 'plain') : told;
     }
-    if (error === undefined) return untold;
+    if (error === undefined || isRemote) return untold;
     const told = telling(
       actor,
       `${name}’s call fails with “${excerpt(error.replace(/^Error: |\.$/g, ''), 60)}”.`,
@@ -327,6 +331,7 @@ function isRetry({ boxesWith, boxOf }: StageCast, { from, body }: Transfer): boo
 function callingOf(cast: StageCast, call: Transfer): string {
   const callee = cast.name(call.to);
   const { trace } = cast.run;
+  if (trace.header.ownCode?.onDemand) return `calls ${callee}`;
   if (trace.header.ownCode && ownRequestsOf(trace).get(idOf(call.body))?.isNewKey)
     return `retries with a new key at ${callee}`;
   if (isRetry(cast, call)) return `retries the call to ${callee}`;

@@ -34,6 +34,8 @@ export function bankOf(feed: Feed, cast: Cast, { address, steps }: Member): Pick
   const open = new Map<unknown, StageEntry>();
   const status = openTrack<Status | null>(feed);
   const chargeAt = chargeReader(address, inputOf(cast.actors, 'program') !== undefined);
+  // Over HTTP, a bank can't count orders, and only the verdict can call a charge a repeat.
+  const isOverHttp = ['relay', 'arrivals'].every((machine) => inputOf(cast.actors, machine) !== undefined);
   let [begun, charges, orders] = [0, 0, 0];
   judged(feed, feed.records('step')).forEach((step) => {
     const charge = chargeAt(step);
@@ -53,14 +55,14 @@ export function bankOf(feed: Feed, cast: Cast, { address, steps }: Member): Pick
       finish(event['id'], { text: 'declined', tone: 'done' });
       return;
     }
-    const isAgain = charge.isRepeat;
+    const isAgain = charge.isRepeat && (!isOverHttp || hasHappened(cast.harms[0], step));
     const tone = hasHappened(cast.harms[0], step) ? 'harm' : 'waits';
     [charges, orders] = [charges + 1, orders + Number(!isAgain)];
     finish(event['id'], isAgain ? { text: `${words.result} again`, tone } : { text: words.result, tone: 'holds' });
     const short = counted(charges, `${words.noun}s`);
+    const detail = words === billWords ? `, ${charges - orders} repeated` : ` for ${counted(orders, 'orders')}`;
     put(status, step, {
-      text:
-        words === billWords ? `${short}, ${charges - orders} repeated` : `${short} for ${counted(orders, 'orders')}`,
+      text: isOverHttp ? short : short + detail,
       short,
       tone: charges > orders ? tone : 'done',
     });
