@@ -4,7 +4,6 @@ import type { RecordOf, Typed } from '../../trace/record.ts';
 import type { LeaseMonitor } from './lease-monitor.ts';
 import type { SessionNotice } from './listeners.ts';
 import type { SubmitRequest } from './requests.ts';
-import type { TraceWriter } from './trace-writer.ts';
 
 /** A top-level state of the session machine. */
 export type SessionState = 'connecting' | 'connected' | 'suspended' | 'closing' | 'expired' | 'authFailed' | 'closed';
@@ -35,7 +34,6 @@ export interface RecipeConnection {
   subscribe(listener: (notice: SessionNotice) => void): () => void;
   now(): { state: SessionState; sessionId: string };
   opensAnother: boolean;
-  trace: TraceWriter | undefined;
 }
 
 /** A machine's event, its new state, and its effects. */
@@ -48,6 +46,8 @@ export interface RunningRecipe {
   unsubscribe(): void;
   /** Only on sockets. Makes a held lock doubtful at once if the session's lease has ended. */
   checkLease?: () => void;
+  /** Only on sockets. Runs work that the recipe's lock protects, so that a recording can say so. */
+  underLock?: <Result>(work: () => Result) => Result;
 }
 
 /** Our machines have a few dozen states, and every lock passes through several. */

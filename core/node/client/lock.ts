@@ -12,6 +12,7 @@ import type { LockEffect, LockInput, WhyFailed } from '../../machines/lock/lock.
 import type { Intruder, Recipe } from '../../machines/lock/line.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Acl } from '../../zk/messages.ts';
+import { lockLost } from '../recorder/recorder.ts';
 import { checkedController } from './checked-signal.ts';
 import { whenAborted } from './when-aborted.ts';
 import type { RecipeSession } from './session.ts';
@@ -116,7 +117,9 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
 
     function end(next: Exclude<LockState, 'held'>): void {
       ended ??= next;
-      certain?.abort(new Error(`the lock on ${input.path} is ${ended}`));
+      if (!certain) return;
+      const reason = new Error(`the lock on ${input.path} is ${ended}`);
+      certain.abort(ended === 'released' ? reason : lockLost(reason));
     }
 
     /** A process that was paused doesn't know yet that its session was suspended. */

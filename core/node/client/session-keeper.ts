@@ -8,6 +8,8 @@
 
 import { maxFrameBytes } from '../../zk/frames.ts';
 import { parentOf } from '../../zk/paths.ts';
+import type { MachineRecording } from '../recorder/machine-recording.ts';
+import { recording } from '../recorder/recorder.ts';
 import type { ServerAddress } from '../wire/servers.ts';
 import { GuardedWork } from './guarded-work.ts';
 import type { Keeper, OpenSession } from './session-handover.ts';
@@ -18,11 +20,18 @@ export class SessionKeeper implements Keeper {
   readonly #servers: readonly ServerAddress[];
   readonly #chroot: string;
   readonly #closeWithinMs: number;
+  readonly #recorded: MachineRecording | undefined;
   readonly #running = new Set<GuardedWork>();
   #onSettled = (): void => {};
   #handover = Promise.resolve();
 
-  constructor(servers: readonly ServerAddress[], chroot: string, closeWithinMs: number) {
+  constructor(
+    servers: readonly ServerAddress[],
+    chroot: string,
+    closeWithinMs: number,
+    recorded: MachineRecording | undefined,
+  ) {
+    this.#recorded = recorded;
     this.#servers = servers;
     this.#chroot = chroot;
     this.#closeWithinMs = closeWithinMs;
@@ -51,7 +60,9 @@ export class SessionKeeper implements Keeper {
   takeOver({ server, resume, timeoutMs, auth }: OpenSession): void {
     const servers = [server, ...this.#servers.filter((other) => other !== server)];
     const input = { timeoutMs, servers: servers.length, resume, auth };
-    const driver = socketDriver(servers, input, { imitates: false, probeQuorum: false });
+    const continues = this.#recorded;
+    const recorded = continues && recording.active?.machine({ machine: 'session', input, continues });
+    const driver = socketDriver(servers, input, { imitates: false, probeQuorum: false }, recorded);
     const session = clientSession(driver, input, {
       closeWithinMs: this.#closeWithinMs,
       maxRequestBytes: maxFrameBytes,

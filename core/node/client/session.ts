@@ -8,7 +8,6 @@ import type { RecipeConnection, SessionDriver } from './driver.ts';
 import type { GuardedWork } from './guarded-work.ts';
 import { type clientWatchers, sessionListeners, isSessionEvent } from './listeners.ts';
 import { withCreate2Fallback, requestLimit, type ReplyCallback, promised, type RequestOptions } from './requests.ts';
-import type { TraceWriter } from './trace-writer.ts';
 import { describeRequest, withReason, ZooKeeperError } from './zookeeper-error.ts';
 
 export type RecipeSession = RecipeConnection & Pick<ClientSession, 'defer' | 'errorOf' | 'runRecipe' | 'guardWork'>;
@@ -25,7 +24,6 @@ export function clientSession(
   driver: SessionDriver,
   input: SessionInput,
   { closeWithinMs, maxRequestBytes }: SessionLimits,
-  trace?: TraceWriter,
   guardWork?: (path: string) => GuardedWork,
 ) {
   const { lease } = driver;
@@ -90,8 +88,6 @@ export function clientSession(
     guardWork,
     /** Runs a function shortly, or before the next request if that comes first. @returns a function that cancels it. */
     defer: deferred.add,
-    /** Where recipes record their steps, if tracing is on. */
-    trace,
     close: (): Promise<void> =>
       new Promise((resolve) => {
         if (driver.state() === 'closed') return void setImmediate(resolve);

@@ -8,6 +8,7 @@ import { validatePath } from '../../zk/paths.ts';
 import { aclOption } from '../client/arguments.ts';
 import { refuse } from '../wire/argument-error.ts';
 import { checkOptions, numberThat, strictOptions } from '../wire/check-options.ts';
+import { recordingOf } from './actor-recording.ts';
 import { lockWiring, type LockWiring } from './lock-wiring.ts';
 import type { SessionActor } from './session-on.ts';
 import { standalone, type Standalone } from './standalone.ts';
@@ -54,23 +55,25 @@ let lockCount = 0;
  */
 export function lockOn(session: SessionActor | string): SessionLock {
   if (typeof session !== 'string') findSession(session, undefined, 'lockOn');
-  return wiredLock(({ self, system }) => {
+  return wiredLock(session, ({ self, system }) => {
     const input = validInput((self as unknown as { options: { input: unknown } }).options.input);
     return lockWiring(findSession(session, system, 'lockOn'), input);
   });
 }
 
 /** @internal */
-export function wiredLock(wiringOf: (scope: AnyActorScope) => LockWiring): SessionLock {
+export function wiredLock(session: SessionActor | string, wiringOf: (scope: AnyActorScope) => LockWiring): SessionLock {
   return standalone<typeof lockMachine, LockOnInput>(lockMachine, {
     clock: {},
     input: (given: unknown) => machineInput(validInput(given)),
+    recorded: ({ system }) => ({ session: recordingOf(findSession(session, system, 'lockOn')) }),
+    isContinued: (last) => !hasNoZnode(last),
     connect(scope) {
       const wiring = wiringOf(scope);
       const detach = wiring.attach(scope.self as LockActor);
       return (last) => {
         detach();
-        leave(last, wiring);
+        leave(scope.self, last, wiring);
       };
     },
   });
@@ -108,11 +111,12 @@ function machineInput({ acl: _, contender = 'actor', permits = 1, ...input }: Lo
 }
 
 /** A stopped actor can't wait for replies, so a copy removes its znode, across as many connections as that takes. */
-function leave(last: AnyMachineSnapshot, wiring: LockWiring): void {
+function leave(stopped: AnyActorRef, last: AnyMachineSnapshot, wiring: LockWiring): void {
   if (hasNoZnode(last)) return;
   const context = { ...(last.context as LockInput), holds: 1 };
   const snapshot = lockMachine.getPersistedSnapshot({ ...last, context } as never);
-  const copy = createActor(standalone(lockMachine, { clock: {} }), { snapshot, input: context });
+  const machine = standalone(lockMachine, { clock: {}, recorded: () => recordingOf(stopped) });
+  const copy = createActor(machine, { snapshot, input: context });
   copy.send({ type: 'cancel' });
   copy.send({ type: 'release' });
   const detach = wiring.attach(copy);

@@ -6,6 +6,9 @@ import type { BreakerContext } from '../../machines/breaker/breaker.ts';
 import type { Layer } from '../../machines/stack/stack.ts';
 import { numbered } from '../../trace/append.ts';
 import type { StepRecord, TraceRecord, Typed } from '../../trace/record.ts';
+import type { MachineRecording } from '../recorder/machine-recording.ts';
+import { recording } from '../recorder/recorder.ts';
+import { StackRecording } from '../recorder/stack-recording.ts';
 import type { policyClock } from './policy-clock.ts';
 import type { StallMeter } from './stall-meter.ts';
 
@@ -110,9 +113,15 @@ export class MachinePool {
   readonly #stateListeners = new Set<(change: StateChange) => void>();
   readonly #recordListeners: ((record: TraceRecord) => void)[] = [];
   #steps = 0;
+  #recording: StackRecording | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
+  }
+
+  /** It is undefined while nothing is recorded. A session's `trace` can start the recorder after the stack was built. */
+  get recording(): StackRecording | undefined {
+    return recording.active && (this.#recording ??= new StackRecording(recording.active));
   }
 
   add(policy: StackedPolicy): void {
@@ -203,6 +212,7 @@ export class MachinePool {
 
   #onStep(record: StepRecord, cause: number | null, by: PolicyMachine): void {
     const seq = this.#steps++;
+    if (recording.active) recordingOf(by, this.recording!).step(record);
     const { layer, name: policy } = by.policy;
     const from = by.state;
     if (record.to !== record.from) by.state = topLevelOf(record.to);
@@ -217,6 +227,19 @@ export class MachinePool {
     if (layer.kind === 'shared' && from !== '' && from !== to)
       for (const listener of this.#stateListeners) listener({ policy, from, to, atMs: record.atMs });
   }
+}
+
+/** It is no field of the machine, because that would take memory for every pending call while nothing is recorded. */
+const recordings = new WeakMap<PolicyMachine, MachineRecording>();
+
+function recordingOf(machine: PolicyMachine, { recorder, id: stack }: StackRecording): MachineRecording {
+  const known = recordings.get(machine);
+  if (known) return known;
+  const { name: policy, below, input } = machine.policy;
+  const place = { stack, policy, wraps: below?.name, address: machine.instance.address };
+  const started = recorder.machine({ machine: machine.machine.id, input, ...place });
+  recordings.set(machine, started);
+  return started;
 }
 
 /** Equivalent to `{ ...event, stalledMs }`, which is slow when it adds a field. */

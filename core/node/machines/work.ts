@@ -163,6 +163,7 @@ export class Stack {
       if (signal) this.#cancelOnAbort(policy, caller, signal);
       this.#pending.set(caller.name, caller);
       this.#waitingCallers++;
+      this.host.machines.recording?.called(caller);
       const call: RepeatableCall = { type: 'call', call: caller.name, from: outside };
       if (options.leftMs !== undefined) call.leftMs = options.leftMs;
       if (safety === 'opaque') call.opaque = true;
@@ -197,7 +198,9 @@ export class Stack {
     const attempt: Attempt = { call, caller, from, cause, since: marksSoFar(), controller: undefined, next: undefined };
     caller.firstAttempt = appended(caller.firstAttempt, attempt);
     if (caller.answers.length > 0) discardAnswers(caller, (earlier) => parentOf(earlier) === parentOf(call));
-    const run = () => caller.prepared.attempt(() => this.#contextOf(attempt), caller.args);
+    const plain = () => caller.prepared.attempt(() => this.#contextOf(attempt), caller.args);
+    const { recording } = this.host.machines;
+    const run = recording ? recording.trying(caller, call, plain) : plain;
     let value: unknown;
     try {
       value = caller.watched ? caller.watched.run(run) : run();
@@ -262,13 +265,16 @@ export class Stack {
   }
 
   #abort(attempt: Attempt, limit?: TimeLimit): void {
-    if (!this.#remove(attempt) || !attempt.controller) return;
-    const reason = cancelled();
-    if (limit) expiredLimits.set(reason, limit);
-    attempt.controller.abort(reason);
+    if (!this.#remove(attempt)) return;
+    const { caller, call, controller } = attempt;
+    const reason = controller && cancelled();
+    this.host.machines.recording?.abandoned(caller, call, limit !== undefined, reason);
+    if (reason && limit) expiredLimits.set(reason, limit);
+    controller?.abort(reason);
   }
 
   #cancel(policy: StackedPolicy, caller: PendingCall, reason: unknown): void {
+    this.host.machines.recording?.cancelled(caller, reason);
     this.#forget(caller);
     discardAnswers(caller, () => true);
     if (caller.firstAttempt && !isSafe(caller.safety)) markFinal(reason);

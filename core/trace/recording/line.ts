@@ -24,6 +24,8 @@ export interface ProcessLine extends Timed {
   pid: number;
   /** 0 for the main thread. Each worker thread has a recording of its own. */
   thread: number;
+  /** On Linux, the system's id of a worker thread, which can end without a last line. `/proc` and `kill` take it like a pid. */
+  task?: number | undefined;
   /** Whether each line is in the file before the program goes on. Otherwise a frozen or killed process may lack its last lines. */
   isPrompt: boolean;
 }
