@@ -53,7 +53,9 @@ describe.each(Object.entries(verdicts))('under %j', (text, rows) => {
   const spec = readFence(text);
   const proof = checkFigure(spec, { draws: false });
   test.for(rows)('the false number in “%s” is %s', ([written, mistake]) => {
-    expect(falseNumber(`True. ${written}`, `True. ${proof.expected[0]!.says}`, spec, proof)).toBe(mistake);
+    expect(falseNumber(`True. ${written}`, `True. ${proof.lesson?.says ?? proof.expected[0]!.says}`, spec, proof)).toBe(
+      mistake,
+    );
   });
 });
 
