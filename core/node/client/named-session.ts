@@ -1,3 +1,4 @@
+import type { Request } from '../../zk/messages.ts';
 import { nameAnnouncement } from '../wire/client-name.ts';
 import { base64 } from './arguments.ts';
 import type { ClientSession } from './session.ts';
@@ -14,12 +15,14 @@ export async function namedSession(session: ClientSession, name: string): Promis
   session.on('expired', () => void announce());
   session.on('connected', () => void announce());
   await announce();
-  const data = base64(name);
   return {
     ...session,
-    submit(request, options, onReply) {
-      const isContender = request.op === 'create2' && request.mode === 'ephemeralSequential';
-      session.submit(isContender ? { ...request, data } : request, options, onReply);
-    },
+    submit: (request, options, onReply) => session.submit(withContenderName(request, name), options, onReply),
   };
+}
+
+/** Puts a client's name into the znode that a recipe's request adds to a queue, where `who` and `open` look for it. */
+export function withContenderName(request: Request, name: string | undefined): Request {
+  const isContender = request.op === 'create2' && request.mode === 'ephemeralSequential';
+  return isContender && name !== undefined ? { ...request, data: base64(name) } : request;
 }

@@ -3,6 +3,7 @@ import type { LockInput } from '../../machines/lock/lock.ts';
 import type { Submit } from '../../machines/session/events.ts';
 import type { Acl } from '../../zk/messages.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
+import { withContenderName } from '../client/named-session.ts';
 import { RecipeLink } from '../client/recipe-link.ts';
 import { lockRules } from '../client/recipe-rules.ts';
 import { withAcl } from '../client/requests.ts';
@@ -28,6 +29,7 @@ export function lockWiring(
   let attached: AnyActorRef | undefined;
   const sessionId = () => session.getSnapshot().context.sessionId;
   const isStopped = () => session.getSnapshot().status !== 'active';
+  const clientName = () => partsOf(session)?.name;
   const hiddenAcl = () => acl && (partsOf(session)?.secrets.hideIds(acl) ?? acl);
   const link = new RecipeLink({
     rules: lockRules,
@@ -50,7 +52,7 @@ export function lockWiring(
     };
     lock.on('submit', (submit: Submit) => {
       if (isStopped()) lock.send({ type: 'replied', id: submit.id, error: 'SessionExpired', body: null });
-      else session.send({ ...submit, request: withAcl(submit.request, hiddenAcl()) });
+      else session.send({ ...submit, request: withAcl(withContenderName(submit.request, clientName()), hiddenAcl()) });
     });
     /** Once another library's contender may hold the lock too, no reconnection makes it certain again. */
     let isIntruded = false;
