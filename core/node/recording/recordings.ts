@@ -1,0 +1,134 @@
+/** Follows the recordings in a folder, and merges them into one trace. */
+
+import { readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Trace } from '../../trace/record.ts';
+import { Merger, type TraceQuery } from '../../trace/recording/merger.ts';
+import type { Observation } from '../../trace/recording/observation.ts';
+import { processState } from './process-state.ts';
+import { RecordingTail } from './recording-tail.ts';
+
+export interface Recordings {
+  /** Takes what an observer has seen on the server. */
+  observe(observation: Observation): void;
+  /** Reads what is new. @returns the trace up to now. */
+  trace(query?: TraceQuery): Trace;
+  /** Stops reading in the background. */
+  close(): void;
+}
+
+interface RecordingFiles {
+  names: string[];
+  numbers: number[];
+  isBehind: boolean;
+}
+
+/** Something to tell the merger, and when it happened. */
+interface News {
+  atMs: number;
+  tell(): void;
+}
+
+const pollMs = 200;
+/** The files of ended processes are deleted beyond these limits. The latest stay, because another reader may follow the same folder. */
+const mostEnded = 100;
+const mostEndedBytes = 16 << 20;
+
+const now = () => Number(process.hrtime.bigint() / 1000n) / 1000;
+
+export function followRecordings(folder: string): Recordings {
+  const merger = new Merger();
+  const tails = new Map<string, RecordingTail>();
+  /** The size of each recording that has been read to its end, oldest first. */
+  const ended = new Map<string, number>();
+  let observations: Observation[] = [];
+  let polledMs = now();
+
+  /** Asks about the process before reading its lines, so that a process that is found dead has no unread line. */
+  function newsOf(id: string, { numbers, isBehind }: RecordingFiles, nowMs: number): News[] {
+    const tail = tails.get(id) ?? new RecordingTail(folder, id, polledMs);
+    tails.set(id, tail);
+    const state = processState(Number.parseInt(id));
+    let atMs = -Infinity;
+    const news = tail.read(numbers).map((line) => {
+      atMs = Math.max(atMs, line.at);
+      return { atMs, tell: () => merger.add(id, line) };
+    });
+    if (state !== 'gone' && !tail.hasExited)
+      return [...news, { atMs, tell: () => merger.alive(id, nowMs, { isStopped: state === 'stopped', isBehind }) }];
+    tails.delete(id);
+    ended.set(id, sum(tail.sizes.values()));
+    return [...news, { atMs, tell: () => merger.gone(id) }];
+  }
+
+  /** @returns the time up to which everything has been read. It is taken first, so that a stall here doesn't look like a silence. */
+  function poll(): number {
+    const nowMs = now();
+    merger.awake(nowMs);
+    const recordings = recordingsIn(folder);
+    // A process whose files have been deleted may still be writing, but nothing more can be learned about it.
+    for (const id of tails.keys()) if (!recordings.has(id)) recordings.set(id, { ...noFiles(), isBehind: true });
+    const news = [
+      ...[...recordings].flatMap(([id, files]) => (ended.has(id) ? [] : newsOf(id, files, nowMs))),
+      ...observations.map((observation) => ({ atMs: observation.at, tell: () => merger.observe(observation) })),
+    ];
+    observations = [];
+    for (const { tell } of news.sort((a, b) => (a.atMs === b.atMs ? 0 : a.atMs - b.atMs))) tell();
+    deleteOldest(folder, ended, recordings);
+    polledMs = nowMs;
+    return nowMs;
+  }
+
+  const timer = setInterval(poll, pollMs).unref();
+  return {
+    observe: (observation) => void observations.push(observation),
+    trace: (query) => merger.trace(poll(), query),
+    close: () => clearInterval(timer),
+  };
+}
+
+function noFiles(): RecordingFiles {
+  return { names: [], numbers: [], isBehind: false };
+}
+
+function recordingsIn(folder: string): Map<string, RecordingFiles> {
+  const recordings = new Map<string, RecordingFiles>();
+  for (const name of namesIn(folder)) {
+    const [, id, number] = /^([1-9]\d*-[^.]+)\.(?:(\d+)\.steps|behind)$/.exec(name) ?? [];
+    if (id === undefined) continue;
+    const files = recordings.get(id) ?? noFiles();
+    recordings.set(id, files);
+    files.names.push(name);
+    if (number === undefined) files.isBehind = true;
+    else files.numbers.push(Number(number));
+  }
+  return recordings;
+}
+
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    return [];
+  }
+}
+
+function deleteOldest(folder: string, ended: Map<string, number>, recordings: Map<string, RecordingFiles>): void {
+  for (const id of ended.keys()) if (!recordings.has(id)) ended.delete(id);
+  let count = ended.size;
+  let bytes = sum(ended.values());
+  for (const [id, size] of ended) {
+    if (count <= mostEnded && bytes <= mostEndedBytes) return;
+    try {
+      for (const name of recordings.get(id)!.names) rmSync(join(folder, name), { force: true });
+    } catch {
+      // A file that can't be deleted only takes up room, and its recording stays marked as read.
+    }
+    count--;
+    bytes -= size;
+  }
+}
+
+function sum(numbers: Iterable<number>): number {
+  return [...numbers].reduce((total, each) => total + each, 0);
+}

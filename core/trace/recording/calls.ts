@@ -1,0 +1,103 @@
+/** The calls of one process. A call's episode has the steps of every policy that handles it, and the messages of its tries. */
+
+import { textOf } from '../fields.ts';
+import type { Typed } from '../record.ts';
+import { service, type Entry, type Place } from './entry.ts';
+import type { AbandonedLine, TryLine } from './line.ts';
+import { beginThread, type Scribe, type Thread } from './machine-reader.ts';
+
+export interface CallThread extends Thread {
+  /** The latest step that emitted a message about the call, by the message's type and call. */
+  causes: Map<string, Entry>;
+  /** The tries that are running, with their arrivals at the service. */
+  tries: Map<string, Entry>;
+}
+
+/** A call is remembered for a moment after its end, while its outcome or cancellation passes through the other policies. */
+const mostFinished = 50;
+
+const rootOf = (call: string) => call.split('.', 1)[0]!;
+
+export class Calls {
+  readonly #scribe: Scribe;
+  readonly #running = new Map<string, CallThread>();
+  readonly #finished = new Map<string, CallThread>();
+
+  constructor(scribe: Scribe) {
+    this.#scribe = scribe;
+  }
+
+  /** Every stack numbers its calls from 1, so the id in a trace also names the process and the stack. */
+  idOf(stack: number | undefined, call: string): string {
+    return `${this.#scribe.process.number}-${stack ?? 0}-${call}`;
+  }
+
+  /** @param isStart whether the message may begin a call. Any other message about an unknown call is a straggler. */
+  threadOf(call: string, isStart: boolean): CallThread {
+    const root = rootOf(call);
+    const known = this.#running.get(root) ?? this.#finished.get(root);
+    if (known) return known;
+    const thread = { ...beginThread(this.#scribe.ledger.calls), causes: new Map(), tries: new Map() };
+    this.#running.set(root, thread);
+    if (!isStart) this.finish(root);
+    return thread;
+  }
+
+  /** Ends a call. The id of a try ends nothing. */
+  finish(call: string): void {
+    const thread = this.#running.get(call);
+    if (!thread) return;
+    thread.track.end(thread.episode);
+    this.#running.delete(call);
+    this.#finished.set(call, thread);
+    if (this.#finished.size > mostFinished) this.#finished.delete(this.#finished.keys().next().value!);
+  }
+
+  /** Ends every call, because its end will never be read. */
+  finishAll(atMs: number): void {
+    for (const [call, { episode }] of this.#running) {
+      episode.endMs = atMs;
+      this.finish(call);
+    }
+  }
+
+  tried({ at, stack, call: own }: TryLine): void {
+    const call = this.idOf(stack, own);
+    const thread = this.threadOf(call, false);
+    const step = thread.causes.get(`call ${call}`);
+    if (step) thread.tries.set(call, this.#send(thread, at, step.place!, { type: 'call', call }, step.id));
+  }
+
+  abandoned({ at, stack, call: own, why }: AbandonedLine): void {
+    const call = this.idOf(stack, own);
+    const thread = this.threadOf(call, false);
+    const place = thread.tries.get(call)?.place;
+    if (place) this.#send(thread, at, place, { type: 'cancel', call, why }, thread.causes.get(`cancel ${call}`)?.id);
+    thread.tries.delete(call);
+    thread.causes.delete(`call ${call}`);
+    thread.causes.delete(`cancel ${call}`);
+  }
+
+  /** Writes the service's answer, if a `settled` event is the outcome of a try. @returns its arrival. */
+  answer(thread: CallThread, atMs: number, event: Typed): Entry | undefined {
+    const call = textOf(event, 'call') ?? '';
+    const asked = event.type === 'settled' ? thread.tries.get(call) : undefined;
+    if (!asked) return undefined;
+    thread.tries.delete(call);
+    thread.causes.delete(`call ${call}`);
+    const error = textOf(event['outcome'], 'error');
+    const isSuccess = textOf(event['outcome'], 'type') === 'succeeded';
+    const message = { type: isSuccess ? 'answered' : 'refused', call, ...(error !== undefined && { error }) };
+    const sent = this.#scribe.write(thread, atMs, asked.place!, { kind: 'send', to: '', message }, asked.id);
+    sent.isService = true;
+    return this.#scribe.write(thread, atMs, asked.place!, { kind: 'arrive', from: service }, sent.id);
+  }
+
+  /** @returns the message's arrival. */
+  #send(thread: Thread, atMs: number, place: Place, message: Typed, cause: number | undefined): Entry {
+    const sent = this.#scribe.write(thread, atMs, place, { kind: 'send', to: service, message }, cause);
+    const arrival = this.#scribe.write(thread, atMs, place, { kind: 'arrive', from: '' }, sent.id);
+    arrival.isService = true;
+    return arrival;
+  }
+}

@@ -1,0 +1,204 @@
+/**
+ * The znodes in one lock's line, from what the observer and the clients saw.
+ *
+ * Everybody hears of a change after it has happened, so a change is dated by the first to know of it. The observer hears of
+ * changes in the server's order, so a change is also no later than any that it heard of afterwards.
+ */
+
+import type { ZnodeRecord } from '../record.ts';
+import type { Entry, Episode } from './entry.ts';
+import type { Ledger } from './ledger.ts';
+import { promptlyMs, type Lease } from './lease.ts';
+import type { ZnodeObservation } from './observation.ts';
+import type { Period, Track } from './track.ts';
+
+interface Change {
+  entry: Entry;
+  /** When the observer heard of it. */
+  heardMs?: number;
+}
+
+interface Contender {
+  path: string;
+  episode: Episode;
+  created: Change;
+  deleted?: Change;
+  owner?: string | undefined;
+  zxid?: number | undefined;
+  lease?: Lease | undefined;
+  /** When its owner first asked to delete it, and whether the server did. */
+  release?: { askedMs: number; isDone?: boolean };
+}
+
+/** Znodes are remembered for a while after they were trimmed, so that late news of one isn't taken for a new znode. */
+const mostRemembered = 600;
+/** Puts a change before the step at which a client learned of it. */
+const justBeforeMs = 0.001;
+
+export const sequenceOf = (path: string): number => Number(/\d{10}$/.exec(path)?.[0]);
+
+export class Contenders {
+  readonly #path: string;
+  readonly #track: Track;
+  readonly #ledger: Ledger;
+  /** Oldest first. A path can recur, because the sequence restarts when the parent is created again. */
+  #all: Contender[] = [];
+  /** The latest deletion among the znodes that aren't remembered. */
+  #forgottenMs: number;
+
+  constructor(path: string, track: Track, ledger: Ledger, forgottenMs = -Infinity) {
+    this.#path = path;
+    this.#track = track;
+    this.#ledger = ledger;
+    this.#forgottenMs = forgottenMs;
+  }
+
+  observe({ at, znode: { change, path, owner, zxid } }: ZnodeObservation): void {
+    const isNews = ({ created, deleted }: Contender) => {
+      if (deleted && deleted.entry.atMs < this.#ledger.observer.sinceMs) return false;
+      if (change === 'present') return deleted?.heardMs === undefined || deleted.heardMs >= at;
+      if (change === 'deleted') return deleted?.heardMs === undefined;
+      return created.heardMs === undefined && (deleted?.heardMs ?? Infinity) >= at;
+    };
+    const contender = this.#all.find((each) => each.path === path && isNews(each)) ?? this.#add(path, at);
+    contender.owner ??= owner;
+    contender.zxid ??= zxid;
+    contender.lease ??= this.#ledger.leaseOf(contender.owner);
+    if (change === 'deleted') this.#delete(contender, at);
+    else this.#date(contender.created, at);
+    if (change !== 'present') this.#hear(change === 'created' ? contender.created : contender.deleted!, at);
+  }
+
+  /** A client's request to create a znode, sent and answered at the ends of `asked`, has succeeded. */
+  created(path: string, asked: Period, lease: Lease | undefined, zxid: number | undefined): void {
+    const known = this.#all.findLast(
+      (each) => each.path === path && (each.deleted?.entry.atMs ?? Infinity) >= asked.fromMs,
+    );
+    if (!known && asked.fromMs <= this.#forgottenMs) return;
+    const contender = known ?? this.#add(path, asked.toMs - justBeforeMs);
+    contender.owner ??= lease?.sessionId;
+    contender.lease ??= lease;
+    contender.zxid ??= zxid;
+    this.#date(contender.created, asked.toMs - justBeforeMs);
+  }
+
+  /** @param isCurrent false for a client's listing, which may come from a server that lags. */
+  listed(children: readonly string[], asked: Period, isCurrent: boolean): void {
+    const atMs = asked.toMs - justBeforeMs;
+    const paths = new Set(children.map((name) => `${this.#path}/${name}`).filter((path) => sequenceOf(path) >= 0));
+    const newest = isCurrent ? Infinity : [...paths].reduce((most, path) => Math.max(most, sequenceOf(path)), -1);
+    const latest = new Map<string, Contender>();
+    for (const contender of this.#all) {
+      const { path, created } = contender;
+      if (paths.has(path)) latest.set(path, contender);
+      else if (sequenceOf(path) < newest && created.entry.atMs <= asked.fromMs) this.#delete(contender, atMs);
+    }
+    // A znode is older than those behind it in the line.
+    let createdByMs = atMs;
+    for (const path of [...paths].sort((a, b) => sequenceOf(b) - sequenceOf(a))) {
+      const contender = latest.get(path) ?? (asked.fromMs > this.#forgottenMs && this.#add(path, createdByMs));
+      if (!contender || contender.deleted) continue;
+      this.#date(contender.created, createdByMs);
+      createdByMs = contender.created.entry.atMs - justBeforeMs;
+    }
+  }
+
+  askedToDelete(path: string, atMs: number): void {
+    const contender = this.#at(path, atMs);
+    if (contender) contender.release ??= { askedMs: atMs };
+  }
+
+  /** A client has learned that a znode is gone. @param isByRequest whether its own request deleted it, if it made one. */
+  gone(path: string, atMs: number, isByRequest?: boolean): void {
+    const contender = this.#at(path, atMs);
+    if (!contender) return;
+    if (contender.release && isByRequest !== undefined) contender.release.isDone ||= isByRequest;
+    this.#delete(contender, atMs - justBeforeMs);
+  }
+
+  /** Brings the entries up to date with the evidence. @returns the steps that tell whose sessions own the znodes among `shown`. */
+  describe(shown: ReadonlySet<Entry>): Entry[] {
+    return this.#all.flatMap((contender) => {
+      const { path, owner = '', zxid = 0, created, deleted, lease } = contender;
+      if (!shown.has(created.entry)) return [];
+      created.entry.body = { kind: 'znode', change: 'created', path, zxid, owner };
+      if (deleted)
+        deleted.entry.body = { kind: 'znode', change: 'deleted', path, zxid: 0, owner, why: this.#whyGone(contender) };
+      return lease?.connected ?? [];
+    });
+  }
+
+  #whyGone({ deleted, release, lease }: Contender): NonNullable<ZnodeRecord['why']> {
+    const { entry, heardMs } = deleted!;
+    if (release?.isDone) return 'released';
+    if (heardMs === undefined) return 'unknown';
+    const went = { fromMs: Math.min(this.#ledger.observer.earliestFor(heardMs), entry.atMs), toMs: entry.atMs };
+    if (!release || release.askedMs > went.toMs || release.isDone === false) return lease?.explain(went) ?? 'unknown';
+    const isPrompt = release.askedMs - went.fromMs < promptlyMs && went.toMs - release.askedMs < promptlyMs;
+    return isPrompt && lease?.explain(went) !== 'expired' ? 'released' : 'unknown';
+  }
+
+  #at(path: string, atMs: number): Contender | undefined {
+    return this.#all.findLast((each) => each.path === path && each.created.entry.atMs <= atMs);
+  }
+
+  #add(path: string, atMs: number): Contender {
+    const entry = this.#entry('created', path, atMs);
+    const contender: Contender = { path, episode: this.#track.begin(), created: { entry } };
+    this.#all.push(contender);
+    this.#track.add(contender.episode, entry);
+    if (this.#all.length % 50 === 0) this.#forgetOldest();
+    return contender;
+  }
+
+  #delete(contender: Contender, atMs: number): void {
+    this.#date(contender.created, atMs);
+    if (contender.deleted) return this.#date(contender.deleted, atMs);
+    const { path, episode, release, lease } = contender;
+    if (lease && !release && lease.closeAskedMs === undefined) this.#ledger.landmarks.add(atMs);
+    contender.deleted = { entry: this.#entry('deleted', path, atMs) };
+    this.#track.add(episode, contender.deleted.entry);
+    this.#track.end(episode);
+  }
+
+  #entry(change: 'created' | 'deleted', path: string, atMs: number): Entry {
+    return { id: this.#ledger.nextId(), atMs, body: { kind: 'znode', change, path, zxid: 0, owner: '' } };
+  }
+
+  #hear(change: Change, heardMs: number): void {
+    change.heardMs = heardMs;
+    for (const other of this.#changes())
+      if ((other.heardMs ?? -Infinity) > heardMs) change.entry.atMs = Math.min(change.entry.atMs, other.entry.atMs);
+    this.#dateEarlierOnes(change);
+  }
+
+  /** Notes that a change had happened by `atMs`. */
+  #date(change: Change, atMs: number): void {
+    if (atMs >= change.entry.atMs) return;
+    change.entry.atMs = atMs;
+    this.#dateEarlierOnes(change);
+  }
+
+  #dateEarlierOnes({ entry, heardMs }: Change): void {
+    if (heardMs === undefined || heardMs === entry.atMs) return;
+    for (const other of this.#changes())
+      if ((other.heardMs ?? Infinity) < heardMs) other.entry.atMs = Math.min(other.entry.atMs, entry.atMs);
+    for (const { created, deleted } of this.#all)
+      if (deleted) created.entry.atMs = Math.min(created.entry.atMs, deleted.entry.atMs);
+  }
+
+  *#changes(): Generator<Change> {
+    for (const { created, deleted } of this.#all) {
+      yield created;
+      if (deleted) yield deleted;
+    }
+  }
+
+  #forgetOldest(): void {
+    const trimmed = this.#all.filter(({ episode }) => episode.isOver && !episode.isKept);
+    for (const contender of trimmed) contender.lease = undefined;
+    const forgotten = new Set(trimmed.slice(0, -mostRemembered));
+    for (const { deleted } of forgotten) this.#forgottenMs = Math.max(this.#forgottenMs, deleted!.entry.atMs);
+    this.#all = this.#all.filter((contender) => !forgotten.has(contender));
+  }
+}

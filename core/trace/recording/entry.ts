@@ -1,0 +1,63 @@
+/** A record before it has its place in a trace. Its time is the host's, and its actor has no address yet. */
+
+import type { CastMember, TraceRecord } from '../record.ts';
+import type { ProcessLife } from './process-life.ts';
+
+export type RecordBody = TraceRecord extends infer R
+  ? R extends TraceRecord
+    ? Omit<R, 'seq' | 'atMs' | 'actor' | 'cause'>
+    : never
+  : never;
+
+/** The actor that stands for whatever a stack of policies calls. */
+export const service = 'service';
+
+/** Machines come and go, but pictures want few addresses. So machines of one `key` that don't overlap get the same `index`. */
+export interface Place extends CastMember {
+  process: ProcessLife;
+  /** The participant that its session is named after. Other machines go by the first name in their process. */
+  name: string | undefined;
+  key: string;
+  index: number;
+  /** The history of its session, without which its own records can't be understood. */
+  session?: Episode | undefined;
+  /** Set for a session that a lock has used. Such a session appears only beside its lock. */
+  servesLock?: boolean;
+}
+
+export interface Entry {
+  /** Grows in the order in which entries are made. */
+  id: number;
+  atMs: number;
+  /** Absent for the server's entries. */
+  place?: Place;
+  /** Whether the actor is the service, and `place` is the other end of the message. */
+  isService?: boolean;
+  /** The id of the entry that caused it. */
+  cause?: number | undefined;
+  /** A step's timers are still delays. The server's entries are filled in last, because evidence about them keeps arriving. */
+  body: RecordBody;
+}
+
+/** Entries that are kept or left out together, such as a call with all its tries, or one turn at a lock. */
+export interface Episode {
+  entries: Entry[];
+  isOver: boolean;
+  /** When it ended, if it has no entry for that because its process died. */
+  endMs?: number;
+  isKept: boolean;
+}
+
+export function slotOf({ process, name, key, index }: Place): string {
+  return JSON.stringify([process.number, name, key, index]);
+}
+
+/** @returns `held` for `held.watching`, and `connected` for `connected.hearing + connected.sending`. */
+export function topStateOf(state: string): string {
+  return /^[^. ]*/.exec(state)![0];
+}
+
+/** @returns the state in which a machine has nothing to do. */
+export function restingStateOf(machine: string): string {
+  return machine === 'session' || machine === 'breaker' ? 'closed' : 'idle';
+}

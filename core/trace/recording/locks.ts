@@ -1,0 +1,84 @@
+/** The locks that were seen, each with a history of its own, and the choice of the one to show. */
+
+import { Contenders } from './contenders.ts';
+import type { Ledger } from './ledger.ts';
+import type { Track } from './track.ts';
+
+export interface LockHistory {
+  path: string;
+  track: Track;
+  contenders: Contenders;
+  /** How often it was asked for, and how many of those turns aren't over. */
+  turns: number;
+  openTurns: number;
+  usedMs: number;
+}
+
+/** Idle locks are forgotten beyond this number. */
+const mostLocks = 32;
+/** The busiest lock changes only for one with this many times its turns, so that two busy locks don't alternate. */
+const clearLead = 1.5;
+
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
+
+export class Locks {
+  readonly #ledger: Ledger;
+  readonly #byPath = new Map<string, LockHistory>();
+  #busiest: LockHistory | undefined;
+  #chosen: string | undefined;
+  /** Until when a forgotten lock was used. A lock that seems new may be one of those. */
+  #forgottenMs: number | undefined;
+
+  constructor(ledger: Ledger) {
+    this.#ledger = ledger;
+  }
+
+  get(path: string): LockHistory | undefined {
+    return this.#byPath.get(path);
+  }
+
+  use(path: string, atMs: number): LockHistory {
+    let lock = this.#byPath.get(path);
+    if (!lock) {
+      this.#makeRoom();
+      const track = this.#ledger.newTrack('lock', this.#forgottenMs);
+      const contenders = new Contenders(path, track, this.#ledger, this.#forgottenMs);
+      lock = { path, track, contenders, turns: 0, openTurns: 0, usedMs: atMs };
+      this.#byPath.set(path, lock);
+    }
+    lock.usedMs = Math.max(lock.usedMs, atMs);
+    return lock;
+  }
+
+  /** @returns the path of the lock to show: the given one, or else the busiest. */
+  choose(path: string | undefined): string | undefined {
+    const [leader] = this.#byTurns();
+    if (leader && leader.turns > (this.#busiest ? this.#busiest.turns * clearLead + 1 : 0)) this.#busiest = leader;
+    this.#chosen = path ?? this.#chosen;
+    return path ?? this.#busiest?.path;
+  }
+
+  /** @returns the busiest locks, and the one that is shown. */
+  list(shown: string | undefined): { path: string; turns: number }[] {
+    return this.#byTurns()
+      .filter(({ path }, rank) => rank < mostLocks || path === shown)
+      .map(({ path, turns }) => ({ path, turns }));
+  }
+
+  #byTurns(): LockHistory[] {
+    return [...this.#byPath.values()].filter(({ turns }) => turns > 0).sort((a, b) => b.turns - a.turns);
+  }
+
+  /** Spares the busiest few, so that a stream of locks that are each used once can't push them out. */
+  #makeRoom(): void {
+    if (this.#byPath.size < mostLocks) return;
+    const spared = new Set([...this.#byTurns().slice(0, mostLocks / 4), this.#busiest]);
+    const idle = [...this.#byPath.values()]
+      .filter((lock) => lock.openTurns === 0 && !spared.has(lock) && lock.path !== this.#chosen)
+      .sort((a, b) => Math.sign(a.turns) - Math.sign(b.turns) || a.usedMs - b.usedMs);
+    for (const { path, usedMs } of idle.slice(0, this.#byPath.size - mostLocks + 1)) {
+      this.#byPath.delete(path);
+      this.#forgottenMs = Math.max(this.#forgottenMs ?? -Infinity, usedMs);
+    }
+  }
+}

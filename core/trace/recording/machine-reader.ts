@@ -1,0 +1,100 @@
+/** What the readers of sessions, locks and policies have in common. */
+
+import type { Entry, Episode, Place, RecordBody } from './entry.ts';
+import type { Ledger } from './ledger.ts';
+import type { MachineLine, StepLine } from './line.ts';
+import type { Locks } from './locks.ts';
+import type { ProcessLife } from './process-life.ts';
+import type { Track } from './track.ts';
+
+export type RecordedStep = Omit<StepLine, 'kind' | 'id'>;
+
+/** Turns the steps of one machine into entries. */
+export interface MachineReader {
+  readonly declared: MachineLine;
+  /** Null before its first step. */
+  readonly state: string | null;
+  /** Whether it has no episode under way. */
+  readonly isAtRest: boolean;
+  step(step: RecordedStep): void;
+  /** Ends its episode without a step, because its process has ended. */
+  abandon(atMs: number): void;
+}
+
+/** An episode, with the track that it belongs to. */
+export interface Thread {
+  track: Track;
+  episode: Episode;
+}
+
+export function beginThread(track: Track): Thread {
+  return { track, episode: track.begin() };
+}
+
+/** @returns a thread for something that takes no time. */
+export function briefThread(track: Track): Thread {
+  const thread = beginThread(track);
+  track.end(thread.episode);
+  return thread;
+}
+
+/** What the readers of one process write with. */
+export class Scribe {
+  readonly ledger: Ledger;
+  readonly locks: Locks;
+  readonly process: ProcessLife;
+  /** The indexes in use, by participant and key. */
+  readonly #taken = new Map<string, Set<number>>();
+
+  constructor(ledger: Ledger, locks: Locks, process: ProcessLife) {
+    this.ledger = ledger;
+    this.locks = locks;
+    this.process = process;
+  }
+
+  write({ track, episode }: Thread, atMs: number, place: Place, body: RecordBody, cause?: number): Entry {
+    const entry = { id: this.ledger.nextId(), atMs, place, cause, body };
+    track.add(episode, entry);
+    return entry;
+  }
+
+  writeStep(thread: Thread, place: Place, step: RecordedStep, cause?: number): Entry {
+    const { at, event, from, to, effects, set, cancelled } = step;
+    const body: RecordBody = { kind: 'step', event, from, to, effects, ...(set && { set }) };
+    if (cancelled) body.cancelled = cancelled;
+    return this.write(thread, at, place, body, cause);
+  }
+
+  /** @returns the place with the lowest index that is free. */
+  take(place: Omit<Place, 'index' | 'process'>): Place {
+    const group = `${place.name} ${place.key}`;
+    const taken = this.#taken.get(group) ?? new Set();
+    let index = 0;
+    while (taken.has(index)) index++;
+    this.#taken.set(group, taken.add(index));
+    return { ...place, process: this.process, index };
+  }
+
+  isTaken({ name, key, index }: Place): boolean {
+    return this.#taken.get(`${name} ${key}`)?.has(index) === true;
+  }
+
+  vacate({ name, key, index }: Place): void {
+    const group = `${name} ${key}`;
+    this.#taken.get(group)?.delete(index);
+    if (this.#taken.get(group)?.size === 0) this.#taken.delete(group);
+  }
+}
+
+/** @returns a copy in which every `path` is as the server knows it. */
+export function withChroot<Value>(value: Value, chroot: string): Value {
+  if (chroot === '' || typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item: unknown) => withChroot(item, chroot)) as Value;
+  const fields = Object.entries(value).map(([key, field]: [string, unknown]) => {
+    // Messages to and from the server have the chroot already.
+    if (key === 'message') return [key, field];
+    const isPath = key === 'path' && typeof field === 'string' && field.startsWith('/');
+    return [key, isPath ? chroot + (field === '/' ? '' : field) : withChroot(field, chroot)];
+  });
+  return Object.fromEntries(fields) as Value;
+}

@@ -1,0 +1,125 @@
+/**
+ * Turns the lines of several processes, and an observer's view of the server, into one trace.
+ *
+ *   lines ──▶ process-reader ──▶ ledger (bounded tracks) ──▶ select ──▶ addresses ──▶ assemble ──▶ trace
+ *   observations ──────────────▶ contenders ──┘
+ *
+ * Each line is read once. A trace is built afresh every time, because a late line can change what earlier ones mean.
+ */
+
+import { recordedTraceVersion, zootropeVersion, type Trace, type TraceHeader } from '../record.ts';
+import { addressesOf } from './addresses.ts';
+import { assemble } from './assemble.ts';
+import { sequenceOf } from './contenders.ts';
+import { Ledger } from './ledger.ts';
+import type { Line } from './line.ts';
+import { Locks, parentOf } from './locks.ts';
+import { Scribe } from './machine-reader.ts';
+import type { Observation } from './observation.ts';
+import { ProcessLife, type ProcessStatus } from './process-life.ts';
+import { ProcessReader } from './process-reader.ts';
+import { select } from './select.ts';
+
+export interface TraceQuery {
+  /** The lock to show. By default, it is the busiest. */
+  path?: string | undefined;
+  /** Leaves out what was over before this time, on the host's monotonic clock. */
+  fromMs?: number | undefined;
+  /** Adds the HTTP requests that the processes sent. */
+  withRequests?: boolean | undefined;
+}
+
+export class Merger {
+  readonly #ledger: Ledger;
+  readonly #locks: Locks;
+  /** By recording, until its process is gone. */
+  readonly #readers = new Map<string, ProcessReader>();
+  #processes = 0;
+  #firstLineMs = Infinity;
+
+  /** @param scale multiplies the number of records that are kept. */
+  constructor(scale = 1) {
+    this.#ledger = new Ledger(scale);
+    this.#locks = new Locks(this.#ledger);
+  }
+
+  /** A recording's lines must come in their order. Those of different recordings should come roughly in the order of their times. */
+  add(recording: string, line: Line): void {
+    let reader = this.#readers.get(recording);
+    if (!reader) {
+      const life = new ProcessLife(++this.#processes, line.kind === 'gap' ? line.fromMs : line.at);
+      reader = new ProcessReader(new Scribe(this.#ledger, this.#locks, life));
+      this.#readers.set(recording, reader);
+      this.#firstLineMs = Math.min(this.#firstLineMs, life.fromMs);
+    }
+    this.#ledger.landmarks.expire(line.at);
+    reader.read(line);
+  }
+
+  /** Reports that a process existed at `atMs`. The lines that it had written by then must have been added. */
+  alive(recording: string, atMs: number, status: ProcessStatus): void {
+    this.#readers.get(recording)?.life.seenAlive(atMs, status);
+  }
+
+  /** Reports that a process has ended. All its lines must have been added. */
+  gone(recording: string): void {
+    const reader = this.#readers.get(recording);
+    if (!reader) return;
+    if (!reader.life.end) reader.life.vanished();
+    reader.close();
+    this.#readers.delete(recording);
+  }
+
+  /** Reports that the observer's own process is running. A long pause between two reports is a period without the observer. */
+  awake(atMs: number): void {
+    this.#ledger.observer.awake(atMs);
+  }
+
+  observe(observation: Observation): void {
+    const { at } = observation;
+    if ('observer' in observation) return this.#ledger.observer[observation.observer](at);
+    if ('listed' in observation) {
+      const { path, children } = observation.listed;
+      return this.#locks.get(path)?.contenders.listed(children, { fromMs: at, toMs: at }, true);
+    }
+    const { path } = observation.znode;
+    if (sequenceOf(path) >= 0) this.#locks.use(parentOf(path), at).contenders.observe(observation);
+  }
+
+  trace(nowMs: number, { path, fromMs = -Infinity, withRequests = false }: TraceQuery = {}): Trace {
+    const lock = this.#locks.choose(path);
+    const selection = select(this.#ledger, this.#locks.get(lock ?? ''), fromMs, withRequests);
+    const { entries, requests, processes, completeMs } = selection;
+    const startMs = fromMs > -Infinity ? fromMs : this.#firstLineMs;
+    // Time 0 is the first line, so the times in successive traces agree. Whatever the observer saw earlier is there from the start.
+    let zeroMs = Math.min(startMs, nowMs);
+    let endMs = nowMs;
+    for (const { atMs, place } of [...entries, ...requests]) {
+      if (place || fromMs > -Infinity) zeroMs = Math.min(zeroMs, atMs);
+      endMs = Math.max(endMs, atMs);
+    }
+    for (const disturbance of selection.disturbances) endMs = Math.max(endMs, disturbance.fromMs);
+    const addresses = addressesOf(new Set(entries.flatMap(({ place }) => place ?? [])));
+    const header: TraceHeader = {
+      schema: 'zootrope-trace',
+      version: recordedTraceVersion,
+      writtenBy: zootropeVersion,
+      lesson: '',
+      variant: '',
+      seed: 0,
+      knobs: {},
+      cast: addresses.cast,
+      recording: {
+        zeroMs,
+        fromMs: Math.round((Math.min(Math.max(zeroMs, fromMs, completeMs), endMs) - zeroMs) * 1000) / 1000,
+        isObserved: this.#ledger.observer.exists,
+        locks: this.#locks.list(lock),
+        ...(lock !== undefined && { lock }),
+        pids: Object.fromEntries([...processes].map(([who, lives]) => [who, lives.map(({ pid }) => pid)])),
+      },
+      world: 'tap',
+      vantage: 'client',
+    };
+    return { header, records: assemble(selection, addresses, { fromMs: zeroMs, toMs: endMs }) };
+  }
+}

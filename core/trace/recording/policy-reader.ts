@@ -1,0 +1,74 @@
+/** Reads the steps of a retry, a breaker or another policy. */
+
+import { textOf } from '../fields.ts';
+import type { Typed } from '../record.ts';
+import type { Calls, CallThread } from './calls.ts';
+import { topStateOf, type Place } from './entry.ts';
+import type { MachineLine } from './line.ts';
+import { briefThread, type MachineReader, type RecordedStep, type Scribe } from './machine-reader.ts';
+
+export class PolicyReader implements MachineReader {
+  readonly declared: MachineLine;
+  state: string | null = null;
+  readonly #scribe: Scribe;
+  readonly #calls: Calls;
+  readonly #kind: Omit<Place, 'index' | 'process'>;
+  /** A policy such as a breaker has one machine for all the calls of its stack, and that machine keeps its address. */
+  readonly #shared: Place | undefined;
+  #place: Place | undefined;
+  #call: CallThread | undefined;
+
+  constructor(scribe: Scribe, calls: Calls, declared: MachineLine) {
+    const { machine, stack, policy, address } = declared;
+    const { name: _ownAddress, ...input } = declared.input;
+    const isShared = address?.includes('/') !== true;
+    this.declared = declared;
+    this.#scribe = scribe;
+    this.#calls = calls;
+    const key = JSON.stringify([machine, isShared ? stack : 0, policy, input]);
+    this.#kind = { machine, input, name: undefined, key };
+    this.#shared = isShared ? { ...this.#kind, process: scribe.process, index: 0 } : undefined;
+  }
+
+  get isAtRest(): boolean {
+    return this.#shared ? this.declared.machine !== 'breaker' || this.state === 'closed' : !this.#place;
+  }
+
+  step(line: RecordedStep): void {
+    const { at, to } = line;
+    const event = this.#withUniqueId(line.event);
+    const effects = line.effects.map((effect) => this.#withUniqueId(effect));
+    const call = textOf(event, 'call');
+    const thread = call === undefined ? this.#call : this.#calls.threadOf(call, event.type === 'call');
+    const place = this.#shared ?? (this.#place ??= this.#scribe.take(this.#kind));
+    const cause = thread && (this.#calls.answer(thread, at, event) ?? thread.causes.get(keyOf(event)));
+    thread?.causes.delete(keyOf(event));
+    const step = { ...line, event, effects };
+    const entry = this.#scribe.writeStep(thread ?? briefThread(this.#scribe.ledger.calls), place, step, cause?.id);
+    for (const effect of effects) {
+      const about = textOf(effect, 'call');
+      if (about === undefined) continue;
+      this.#calls.threadOf(about, false).causes.set(keyOf(effect), entry);
+      if (effect.type === 'settled') this.#calls.finish(about);
+    }
+    if (event.type === 'cancel' && call !== undefined) this.#calls.finish(call);
+    this.state = to;
+    if (topStateOf(to) === 'idle') this.abandon();
+    else if (!this.#shared) this.#call = thread;
+  }
+
+  abandon(): void {
+    if (this.#place) this.#scribe.vacate(this.#place);
+    this.#place = undefined;
+    this.#call = undefined;
+  }
+
+  #withUniqueId(message: Typed): Typed {
+    const call = textOf(message, 'call');
+    return call === undefined ? message : { ...message, call: this.#calls.idOf(this.declared.stack, call) };
+  }
+}
+
+function keyOf(message: Typed): string {
+  return `${message.type} ${textOf(message, 'call')}`;
+}

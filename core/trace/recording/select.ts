@@ -1,0 +1,102 @@
+/** Selects what a trace about one lock shows: its entries, and the faults and gaps around them. */
+
+import type { RecordingGap, Typed } from '../record.ts';
+import type { Entry } from './entry.ts';
+import type { Ledger } from './ledger.ts';
+import type { LockHistory } from './locks.ts';
+import type { ProcessLife } from './process-life.ts';
+import { participantAt } from './roster.ts';
+import type { Excerpt, Period } from './track.ts';
+
+/** A fault or a gap, on the host's clock. It lasts to the end if `toMs` is Infinity. */
+export interface Disturbance extends Period {
+  actor: string;
+  fault: Typed;
+}
+
+export interface Selection {
+  entries: Entry[];
+  /** Those entries that are there only to put a machine in the right state after a gap. */
+  lastSteps: ReadonlySet<Entry>;
+  requests: Entry[];
+  disturbances: Disturbance[];
+  /** The processes of each participant, oldest first. */
+  processes: Map<string, ProcessLife[]>;
+  /** Before this time, neither the lock nor the calls are complete. */
+  completeMs: number;
+}
+
+export function select(
+  ledger: Ledger,
+  lock: LockHistory | undefined,
+  fromMs: number,
+  withRequests: boolean,
+): Selection {
+  const calls = ledger.calls.excerpt(fromMs);
+  const turns = lock?.track.excerpt(fromMs) ?? { entries: [], lastSteps: [], gaps: [] };
+  const ofSessions = [ledger.sessions.excerpt(fromMs), ledger.messages.excerpt(fromMs)];
+  const requests = withRequests ? ledger.requests.excerpt(fromMs).entries : [];
+
+  const entries = new Set([...calls.entries, ...turns.entries.filter(({ place }) => place || ledger.observer.exists)]);
+  for (const connected of lock?.contenders.describe(entries) ?? []) entries.add(connected);
+  const lastSteps = [calls, turns, ...ofSessions].flatMap((excerpt) => excerpt.lastSteps);
+  const sessions = new Set([...entries, ...lastSteps].map(({ place }) => place?.session));
+  for (const entry of ofSessions.flatMap((excerpt) => excerpt.entries)) {
+    const { servesLock, session } = entry.place!;
+    if (servesLock && !sessions.has(session)) continue;
+    entries.add(entry);
+    sessions.add(session);
+  }
+  for (const session of sessions) for (const entry of session?.entries ?? []) entries.add(entry);
+
+  const onlyForState = new Set(lastSteps.filter((entry) => !entries.has(entry)));
+  const all = [...entries, ...onlyForState];
+  const processes = processesAmong([...all, ...requests]);
+  const disturbances = [
+    ...[...processes].flatMap(([participant, lives]) => lives.flatMap((life) => disturbancesOf(participant, life))),
+    ...calls.gaps.map((period) => gap(period, 'calls', 'trimmed')),
+    ...turns.gaps.map((period) => gap(period, 'lock', 'trimmed')),
+    ...ofSessions.flatMap(({ gaps }) => gaps.map((period) => gap(period, 'sessions', 'trimmed'))),
+    ...ledger.observer.gaps.map((period) => gap(period, 'server', 'unobserved')),
+  ];
+  const stories = [calls, turns].filter(({ entries }) => entries.length > 0);
+  const completeMs = Math.min(...(stories.length > 0 ? stories : ofSessions).map(firstCompleteMs));
+  return { entries: all, lastSteps: onlyForState, requests, disturbances, processes, completeMs };
+}
+
+function firstCompleteMs({ gaps: [first] }: Excerpt): number {
+  return first?.fromMs === -Infinity && first.toMs < Infinity ? first.toMs : -Infinity;
+}
+
+function processesAmong(entries: readonly Entry[]): Map<string, ProcessLife[]> {
+  const processes = new Map<string, ProcessLife[]>();
+  for (const place of new Set(entries.flatMap(({ place }) => place ?? []))) {
+    const participant = participantAt(place);
+    const lives = processes.get(participant) ?? [];
+    if (!lives.includes(place.process)) lives.push(place.process);
+    processes.set(participant, lives);
+  }
+  for (const lives of processes.values()) lives.sort((a, b) => a.fromMs - b.fromMs);
+  return processes;
+}
+
+function disturbancesOf(process: string, { interruptions, end, restartsMs }: ProcessLife): Disturbance[] {
+  const found = interruptions.map(({ why, fromMs, toMs }) =>
+    why === 'frozen'
+      ? { actor: process, fromMs, toMs, fault: { type: 'pause', process } }
+      : gap({ fromMs, toMs }, 'all', why, process),
+  );
+  if (!end) return found;
+  const toMs = restartsMs.get(process) ?? Infinity;
+  return [...found, { actor: process, fromMs: end.atMs, toMs, fault: { type: end.type, process } }];
+}
+
+function gap(
+  { fromMs, toMs }: Period,
+  of: RecordingGap['of'],
+  why: RecordingGap['why'],
+  process?: string,
+): Disturbance {
+  const fault = { type: 'gap', of, ...(process !== undefined && { process }), why };
+  return { actor: process ?? 'run', fromMs, toMs, fault };
+}
