@@ -1,0 +1,173 @@
+/** What one recorded process did and believed. */
+import { groupBy } from '../../../collections/group-by.ts';
+import { numberOf, textOf } from '../../../trace/fields.ts';
+import type { RecordOf } from '../../../trace/record.ts';
+import type { Step } from '../steps.ts';
+import { callsOf, type RecordedCall, type RecordedTry } from './calls.ts';
+import { type GapPeriod, gapsFor } from './gaps.ts';
+import { type RecordedMachine, type StatePeriod, statePeriodsOf } from './machines.ts';
+import { outside, periodBetween, type RecordedPeriod, type RecordPlace, startOf } from './periods.ts';
+
+export type LockBelief = 'asking' | 'waiting' | 'holding' | 'doubting' | 'releasing' | 'leaving' | 'lost' | 'failed';
+
+export interface BeliefPeriod extends RecordedPeriod, Pick<StatePeriod, 'entry'> {
+  state: LockBelief;
+  /** The lock machine, since a process may have several in one line. */
+  address: string;
+  /** The path of the znode with which it holds the lock. */
+  znode?: string | undefined;
+}
+
+export interface BreakerPeriod extends RecordedPeriod, Pick<StatePeriod, 'entry'> {
+  /** `closed`, `open` or `half-open`, or the state of a manual override. */
+  state: string;
+}
+
+export interface RecordedProcess {
+  name: string;
+  machines: RecordedMachine[];
+  /** About the lock that is shown, in order of their start. */
+  beliefs: BeliefPeriod[];
+  calls: RecordedCall[];
+  tries: RecordedTry[];
+  breakers: { address: string; states: BreakerPeriod[] }[];
+  freezes: RecordedPeriod[];
+  /** Those that concern it, in order. */
+  gaps: GapPeriod[];
+  /** From each end of the process until another starts under the same name. */
+  absences: (RecordedPeriod & { how: 'killed' | 'exited' })[];
+}
+
+type Fault = RecordOf<'fault'>;
+
+export interface ProcessRecords {
+  name: string;
+  cast: Omit<RecordedMachine, 'periods'>[];
+  steps: Step[];
+  faults: Fault[];
+  gaps: GapPeriod[];
+}
+
+const beliefByState: Readonly<Record<string, LockBelief>> = {
+  joining: 'asking',
+  queued: 'waiting',
+  held: 'holding',
+  doubtful: 'doubting',
+  releasing: 'releasing',
+  cleaning: 'leaving',
+  lost: 'lost',
+  failed: 'failed',
+};
+
+export function processOf({ name, cast, steps, faults, gaps }: ProcessRecords, end: RecordPlace): RecordedProcess {
+  const absences = absencesOf(faults, end);
+  // What is left of a trimmed period makes the state right at its end, so only the other gaps break the chain of steps.
+  const lost = gaps.filter(({ of, why }) => of === 'all' && why !== 'trimmed');
+  const breaks = [...absences, ...lost].map(startOf).sort((a, b) => a.seq - b.seq);
+  const stepsAt = groupBy(steps, ({ actor }) => actor);
+  const whole = cast.map((own) => ({ ...own, periods: statePeriodsOf(stepsAt.get(own.address) ?? [], breaks, end) }));
+  const machines = whole.map((own) => ({ ...own, periods: outside(own.periods, gapsFor(gaps, partOf(own.machine))) }));
+  const policies = new Map(cast.flatMap((own) => (partOf(own.machine) === 'calls' ? [[own.address, own.input]] : [])));
+  const policySteps = steps.filter(({ actor }) => policies.has(actor));
+  const allCalls = callsOf(policySteps, breaks, end, (address) => numberOf(policies.get(address), 'totalCalls'));
+  const calls = callsOutside(allCalls, gapsFor(gaps, 'calls'));
+  const closes = closesOf(whole.filter(({ machine }) => machine === 'session'));
+  const beliefs = whole.flatMap((own) => (own.machine === 'lock' ? beliefsOf(own, closes) : []));
+  return {
+    name,
+    machines,
+    beliefs: outside(beliefs, gapsFor(gaps, 'lock')).sort((a, b) => a.fromSeq - b.fromSeq),
+    calls,
+    tries: calls.flatMap(({ tries }) => tries).sort((a, b) => a.fromSeq - b.fromSeq),
+    breakers: machines
+      .filter(({ machine }) => machine === 'breaker')
+      .map(({ address, periods }) => ({
+        address,
+        states: periods.map(({ state, ...period }) => ({ ...period, state: state.replace('halfOpen', 'half-open') })),
+      })),
+    freezes: faultPeriodsOf(faults, 'pause', end),
+    gaps,
+    absences,
+  };
+}
+
+/** @returns the kind of gap that hides a machine's states. Only a gap in everything hides those of a session. */
+export function partOf(machine: string): GapPeriod['of'] {
+  if (machine === 'lock' || machine === 'election') return 'lock';
+  return machine === 'session' || machine === 'registrar' ? 'all' : 'calls';
+}
+
+function callsOutside(calls: readonly RecordedCall[], gaps: readonly GapPeriod[]): RecordedCall[] {
+  const withoutTornEnd = <Made extends RecordedTry | RecordedCall>(made: Made): Made =>
+    made.isTornTo ? { ...made, outcome: undefined, error: undefined } : made;
+  return outside(calls, gaps).map((call) => {
+    const tries = outside(call.tries, gaps).filter(({ fromSeq }) => call.fromSeq <= fromSeq && fromSeq <= call.toSeq);
+    return withoutTornEnd({ ...call, tries: tries.map(withoutTornEnd) });
+  });
+}
+
+/** A process has one fault of a type at a time, and its end ends all the others. */
+function faultPeriodsOf(faults: readonly Fault[], type: string, end: RecordPlace): RecordedPeriod[] {
+  return faults.flatMap((record, index) => {
+    if (record.fault.type !== type || record.change !== 'begins') return [];
+    const isOver = ({ fault, change }: Fault, at: number): boolean =>
+      at > index && (change === 'ends' ? fault.type === type : fault.type === 'kill' || fault.type === 'exit');
+    return periodBetween(record, faults.find(isOver) ?? end);
+  });
+}
+
+function absencesOf(faults: readonly Fault[], end: RecordPlace): RecordedProcess['absences'] {
+  return [
+    ...faultPeriodsOf(faults, 'kill', end).map((period) => ({ ...period, how: 'killed' as const })),
+    ...faultPeriodsOf(faults, 'exit', end).map((period) => ({ ...period, how: 'exited' as const })),
+  ].sort((a, b) => a.fromSeq - b.fromSeq);
+}
+
+/** @returns by session id, when its client asks to close it. */
+function closesOf(sessions: readonly RecordedMachine[]): Map<string, RecordPlace> {
+  const closes = new Map<string, RecordPlace>();
+  for (const { periods } of sessions) {
+    let id: string | undefined;
+    for (const period of periods) {
+      for (const step of period.steps) id = sessionIdIn(step) ?? id;
+      if (id !== undefined && period.entry?.event.type === 'close') closes.set(id, startOf(period));
+    }
+  }
+  return closes;
+}
+
+/** @returns the id of the session that a step tells of. */
+export function sessionIdIn({ event, effects }: Step): string | undefined {
+  return textOf(event.type === 'connected' ? event : effects.find(({ type }) => type === 'connected'), 'sessionId');
+}
+
+/** @returns the path of the znode that a lock has created, or with which it holds. */
+export function znodeIn({ event, effects }: Step): string | undefined {
+  const held = effects.find(({ type }) => type === 'held');
+  if (held) return textOf(held, 'path');
+  return event.type === 'replied' && textOf(event, 'id')?.endsWith('enter') ? textOf(event['body'], 'path') : undefined;
+}
+
+function beliefsOf({ address, periods }: RecordedMachine, closes: ReadonlyMap<string, RecordPlace>): BeliefPeriod[] {
+  let session: string | undefined;
+  let znode: string | undefined;
+  return periods.flatMap(({ steps, state: machineState, ...period }): BeliefPeriod[] => {
+    // Across a gap, the machine at this address may have taken another turn.
+    if (!period.entry || machineState === 'joining') znode = undefined;
+    if (!period.entry) session = undefined;
+    for (const step of steps) {
+      session = sessionIdIn(step) ?? session;
+      znode = znodeIn(step) ?? znode;
+    }
+    const state = beliefByState[machineState];
+    if (!state) return [];
+    const belief = { ...period, state, address, znode };
+    const close = state === 'holding' ? closes.get(session ?? '') : undefined;
+    if (!close || close.seq <= period.fromSeq || close.seq >= period.toSeq) return [belief];
+    // A client that closes its session knows that the lock goes with it, a moment before its lock machine is told.
+    return [
+      { ...belief, toMs: close.atMs, toSeq: close.seq },
+      { ...belief, fromMs: close.atMs, fromSeq: close.seq, state: 'releasing', entry: undefined },
+    ];
+  });
+}

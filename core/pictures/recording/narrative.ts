@@ -1,0 +1,91 @@
+/** What all pictures of a recording are made from. */
+import { claimsOfRecording, type RecordingClaim } from '../../analysis/check/recording-claims.ts';
+import { type RecordingFacts, recordingOf } from '../../analysis/facts/recording.ts';
+import type { RecordedProcess } from '../../analysis/facts/recording/process.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { capitalize, formatFirst, formatList } from '../../text/sentence.ts';
+import type { Trace } from '../../trace/record.ts';
+import { type Instant, type Track, valueAt } from '../stage/track.ts';
+import { passagesOf, type RecordedPassage } from './passages.ts';
+import { type Standing, standingsOf } from './standing.ts';
+import { tellRecording } from './tell-recording.ts';
+import { beliefStatus, type LockWords, lockWordsOf, stranger } from './wording.ts';
+
+export interface Narrative {
+  trace: Trace;
+  facts: RecordingFacts;
+  /** The programs are still running, so the recording ends at the present. */
+  isLive: boolean;
+  words: LockWords;
+  standings: ReadonlyMap<RecordedProcess, Track<Standing>>;
+  passages: RecordedPassage[];
+  claims: RecordingClaim[];
+}
+
+export function narrativeOf(trace: Trace, isLive = false): Narrative {
+  const facts = recordingOf(trace);
+  const words = lockWordsOf(facts);
+  return {
+    trace,
+    facts,
+    isLive,
+    words,
+    standings: new Map(facts.processes.map((process) => [process, standingsOf(facts, process)])),
+    passages: passagesOf(tellRecording(facts), words),
+    claims: claimsOfRecording(facts),
+  };
+}
+
+const mostNames = 4;
+
+/** Says who is there, and how much is known. */
+export function openingOf({ facts, isLive }: Narrative): string {
+  const { processes, lock, isObserved, start } = facts;
+  if (processes.length === 0)
+    return `No process has used a session, a lock, a retry or a breaker${isLive ? ' yet' : ''}.`;
+  const names = processes.map(({ name }) => name);
+  const who = names.length > mostNames ? formatFirst(names, mostNames) : formatList(names);
+  return [
+    `This is a recording of ${who}${lock ? `, at the ${lock.isElection ? 'election' : 'lock'} ${lock.path}` : ''}.`,
+    start.seq >= 0 && `What happened before ${formatDuration(start.atMs)} is left out.`,
+    lock && !isObserved && 'The server isn’t observed, so it shows only what each process believes.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Says how things stand at the end, which is the present in a live recording. */
+export function closingOf(narrative: Narrative): string {
+  const { facts, isLive, standings, words } = narrative;
+  if (facts.processes.length === 0) return openingOf(narrative);
+  const namesByState = new Map<string, string[]>();
+  for (const [process, track] of standings) {
+    const state = stateAt(process, valueAt(track, facts.end)!, facts.end, words);
+    namesByState.set(state, [...(namesByState.get(state) ?? []), process.name]);
+  }
+  const clauses = [...namesByState].map(([state, names]) =>
+    names.length === 1
+      ? `${names[0]} ${state}`
+      : `${names.length > 2 ? `each of ${names.length} processes` : `each of ${formatList(names)}`} ${state}`,
+  );
+  const holders = facts.holdings.filter(({ toSeq }) => toSeq === Infinity);
+  const isNews = holders.some(({ who }) => {
+    const [, track] = [...standings].find(([{ name }]) => name === who) ?? [];
+    return !track || valueAt(track, facts.end)!.belief !== 'holding';
+  });
+  const truth = isNews
+    ? ` On the server, ${words.it} belongs to ${formatList(holders.map(({ who }) => who ?? stranger))}.`
+    : '';
+  return `${capitalize(isLive ? 'right now' : 'when the recording ends')}, ${clauses.join('; ')}.${truth}`;
+}
+
+function stateAt({ calls }: RecordedProcess, standing: Standing, end: Instant, words: LockWords): string {
+  const { condition, belief, isFalse, isUnrecorded, session } = standing;
+  if (condition === 'killed' || condition === 'exited') return condition === 'killed' ? 'is dead' : 'has exited';
+  if (isUnrecorded) return 'is in an unknown state';
+  const claim = `${isFalse ? 'wrongly ' : ''}believes that it ${words.holds}`;
+  if (condition === 'frozen') return belief === 'holding' ? `is frozen, and ${claim}` : 'is frozen';
+  if (belief) return belief === 'holding' ? claim : beliefStatus(belief, words).text;
+  if (calls.some(({ toSeq }) => toSeq === end.seq)) return 'is in a call';
+  return session === 'suspended' || session === 'connecting' ? 'has no connection to ZooKeeper' : 'is idle';
+}

@@ -1,0 +1,189 @@
+/** The timeline of a recording: the server's truth, what each process believes, and then each one's calls and breakers. */
+import type { RecordingFacts } from '../../analysis/facts/recording.ts';
+import { gapsFor } from '../../analysis/facts/recording/gaps.ts';
+import { covers, outside, periodBetween } from '../../analysis/facts/recording/periods.ts';
+import type { RecordedProcess } from '../../analysis/facts/recording/process.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { formatList } from '../../text/sentence.ts';
+import { valueAt } from '../stage/track.ts';
+import { during, inTurn, laneUntil, type Look, blank } from '../timeline/spans.ts';
+import { type Band, emptyLane, type Lane, type Mark, type Span, type Timeline } from '../timeline/timeline.ts';
+import { breakerLanes, callsLane, gapSpan, timesOf } from './call-lanes.ts';
+import { isDecisive } from './happening.ts';
+import type { Narrative } from './narrative.ts';
+import { runsMachine, type Standing, usesLock } from './standing.ts';
+import { activeOf, computed, stretchesOf } from './tracks.ts';
+import { beliefStatus, type LockWords, partyIds, sessionStatuses, stranger } from './wording.ts';
+
+export function recordingTimeline(narrative: Narrative): Timeline {
+  const { facts, passages, words } = narrative;
+  const { fromMs: startMs, toMs: endMs, notes } = shownPeriodOf(narrative);
+  const usesZooKeeper = (process: RecordedProcess): boolean => usesLock(process) || runsMachine(process, 'session');
+  const lanes = [
+    ...(facts.lock && facts.isObserved ? [truthLane(facts, words)] : []),
+    ...facts.processes.filter(usesZooKeeper).map((process) => beliefLane(narrative, process)),
+    ...facts.processes.flatMap((process) => {
+      const [first, ...rest] = [callsLane(process) ?? [], breakerLanes(process)].flat();
+      if (usesZooKeeper(process)) return first ? [first, ...rest] : [];
+      return [withLife(first ?? { ...emptyLane, id: process.name, name: process.name }, process), ...rest];
+    }),
+  ];
+  const bands = facts.overlaps.map((overlap): Band => {
+    const label = facts.lock?.isElection ? 'both think they lead' : 'both think they hold it';
+    return { ...timesOf(overlap), between: overlap.between, label, short: 'both claim it' };
+  });
+  return {
+    startMs,
+    endMs,
+    keepsNames: true,
+    isRecorded: true,
+    ...(notes.length > 0 && { notes }),
+    lanes: lanes.map((lane) => laneWithin(lane, startMs, endMs)),
+    bands: bands.filter(({ between, fromMs, toMs }) => between[0] !== between[1] && toMs > startMs && fromMs < endMs),
+    arrows: [],
+    told: passages
+      .filter(({ atMs }) => atMs >= startMs && atMs <= endMs)
+      .map(({ atMs, text, happenings }) => ({ atMs, text, ...(happenings.some(isDecisive) && { decisive: true }) })),
+  };
+}
+
+/**
+ * The axis is linear, so a long gap in the middle would squeeze everything else. The timeline then shows one side of it: the
+ * present in a live recording, and otherwise the last part in which something went wrong.
+ */
+function shownPeriodOf({ facts, passages, isLive }: Narrative) {
+  const whole = periodBetween(facts.start, facts.end);
+  const long = gapsFor(facts.gaps, facts.lock ? 'lock' : 'calls').filter(
+    ({ why, fromMs, toMs }) =>
+      why === 'trimmed' && fromMs > whole.fromMs && toMs - fromMs > (whole.toMs - whole.fromMs) / 3,
+  );
+  const parts = outside([whole], long).filter(({ fromMs, toMs }) => toMs > fromMs);
+  const decisive = passages.filter(({ happenings }) => happenings.some(isDecisive));
+  const troubled = parts.findLast((part) => decisive.some(({ seq }) => covers(part, seq)));
+  const shown = (isLive ? undefined : troubled) ?? parts.at(-1) ?? whole;
+  const notes = [
+    ...(shown.isTornFrom
+      ? [
+          {
+            atMs: shown.fromMs,
+            text: `Before a long gap, the recording has more, from ${formatDuration(whole.fromMs)} on.`,
+          },
+        ]
+      : []),
+    ...(shown.isTornTo
+      ? [{ atMs: shown.toMs, text: `After a long gap, the recording goes on until ${formatDuration(whole.toMs)}.` }]
+      : []),
+  ];
+  return { fromMs: shown.fromMs, toMs: Math.max(shown.toMs, shown.fromMs + 1), notes };
+}
+
+function laneWithin(whole: Lane, startMs: number, endMs: number): Lane {
+  const lane = laneUntil(whole, endMs);
+  const isShown = ({ atMs }: { atMs: number }): boolean => atMs >= startMs && atMs <= endMs;
+  const faults = (lane.faults ?? []).filter(({ fromMs, toMs }) => toMs > startMs && fromMs < endMs);
+  return {
+    ...lane,
+    spans: lane.spans
+      .filter(({ toMs }) => toMs > startMs)
+      .map((span) => ({ ...span, fromMs: Math.max(span.fromMs, startMs) }))
+      .sort((a, b) => a.fromMs - b.fromMs),
+    marks: lane.marks.filter(isShown),
+    notes: (lane.notes ?? []).filter(isShown),
+    faults,
+  };
+}
+
+/** Who holds the lock according to the server. A killed process keeps it until its session expires. */
+function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
+  const { holdings, serverGaps, start, end, lock, processes, expiries } = facts;
+  const [holders, gaps] = [activeOf(holdings), activeOf(serverGaps)];
+  const looks = computed(start, [holders, gaps], (now) => {
+    const turns = valueAt(holders, now) ?? [];
+    const names = formatList(turns.map(({ who }) => who ?? stranger));
+    return { names, paths: turns.map(({ path }) => path).join(), isHidden: Boolean(valueAt(gaps, now)?.length) };
+  });
+  const spans = stretchesOf(looks, end).flatMap(({ value: { names, isHidden }, ...period }): Span[] => {
+    if (isHidden) return [];
+    if (names === '') return [{ ...timesOf(period), look: 'gap', tone: 'done', label: 'free', says: 'nobody’s' }];
+    const label = lock!.isElection ? `led by ${names}` : `held by ${names}`;
+    const words = {
+      label,
+      short: names,
+      shortest: `…${names.slice(-4)}`,
+      says: `${names}’s`,
+      means: `ZooKeeper has given ${it} to somebody`,
+    };
+    const deaths = processes
+      .find(({ name }) => name === names)
+      ?.absences.filter(({ fromSeq }) => covers(period, fromSeq));
+    const ghosts = (deaths ?? []).map(({ fromMs }) => ({ fromMs, toMs: Infinity }));
+    const left = { look: 'ghost', label: `still ${label}`, short: 'still held', means: 'its holder is gone' } as const;
+    return during([{ ...timesOf(period), look: 'ground', tone: 'holds', ...words }], ghosts, left);
+  });
+  return {
+    ...emptyLane,
+    id: partyIds.zookeeper,
+    name: lock!.path,
+    spans: [...spans, ...serverGaps.map(gapSpan)],
+    notes: expiries.map(({ atMs, who }) => ({
+      atMs,
+      text: `${who ?? stranger}’s session expires`,
+      short: 'session expires',
+    })),
+  };
+}
+
+function beliefLane({ standings, words }: Narrative, process: RecordedProcess): Lane {
+  const hasLock = usesLock(process);
+  const changes = standings.get(process)!.map(([atMs, , standing]) => ({
+    atMs,
+    ...(hasLock ? beliefLook(standing, words) : sessionLook(standing)),
+  }));
+  const losses = process.beliefs.filter(({ state, entry }) => entry && (state === 'lost' || state === 'failed'));
+  const lane: Lane = {
+    ...emptyLane,
+    id: process.name,
+    name: process.name,
+    spans: [...inTurn(changes), ...gapsFor(process.gaps, hasLock ? 'lock' : 'all').map(gapSpan)],
+    marks: losses.flatMap(({ entry, state, isTornFrom }): Mark[] => {
+      const says = state === 'lost' ? `learns that it has lost ${words.it}` : 'stops waiting';
+      return isTornFrom ? [] : [{ atMs: entry!.atMs, look: 'stop', tone: 'done', says }];
+    }),
+  };
+  return withLife(lane, process);
+}
+
+function beliefLook({ belief, condition, isFalse }: Standing, words: LockWords): Look {
+  const isFrozen = condition === 'frozen';
+  if (!belief || belief === 'lost' || belief === 'failed')
+    return { ...blank, says: condition === 'running' ? '' : condition };
+  const { text, short, tone } = beliefStatus(belief, words);
+  const look: Look = { look: belief === 'holding' ? 'bar' : 'thin', tone, label: text, short, says: text };
+  if (isFalse) Object.assign(look, { wrong: true, label: `thinks it still ${words.holds}`, short: 'is wrong' });
+  return isFrozen ? { ...look, look: 'hatched', says: 'frozen' } : look;
+}
+
+function sessionLook({ session, condition }: Standing): Look {
+  const status = sessionStatuses[session ?? ''];
+  if (!status) return blank;
+  const { text, short, tone } = status;
+  const look = condition === 'frozen' ? 'hatched' : tone === 'holds' ? 'bar' : 'thin';
+  return { look, tone, label: text, short, says: text };
+}
+
+/** Adds a process's freezes and ends to its first lane. */
+function withLife(lane: Lane, { freezes, absences }: RecordedProcess): Lane {
+  const ends = absences.map(({ fromMs: atMs, how }): Mark =>
+    how === 'killed'
+      ? { atMs, look: 'cross', tone: 'done', says: 'is killed' }
+      : { atMs, look: 'tick', tone: 'done', says: 'exits' },
+  );
+  // A stack draws no marks of its own size, so its lane tells them in notes.
+  const notes = lane.rows > 1 ? ends.map(({ atMs, says }) => ({ atMs, text: says! })) : [];
+  return {
+    ...lane,
+    marks: [...lane.marks, ...(lane.rows > 1 ? [] : ends)],
+    notes,
+    faults: freezes.map((freeze) => ({ ...timesOf(freeze), label: 'frozen' })),
+  };
+}

@@ -1,0 +1,72 @@
+/** Where a recorded process stands at each moment. Its card, its lane and its lifeline all show this. */
+import type { RecordingFacts } from '../../analysis/facts/recording.ts';
+import { gapsFor } from '../../analysis/facts/recording/gaps.ts';
+import type { LockBelief, RecordedProcess } from '../../analysis/facts/recording/process.ts';
+import { type Track, valueAt } from '../stage/track.ts';
+import { activeOf, computed } from './tracks.ts';
+
+export interface Standing {
+  condition: 'running' | 'frozen' | 'killed' | 'exited';
+  /** Its records about the lock are missing. */
+  isUnrecorded: boolean;
+  /** The weightiest belief of its lock machines. */
+  belief: LockBelief | undefined;
+  /** It believes that it holds the lock, but the server has deleted its znode. */
+  isFalse: boolean;
+  /** It believes that it holds the lock, and so does another. */
+  isContested: boolean;
+  /** The state of its newest session. */
+  session: string | undefined;
+}
+
+const byWeight: readonly LockBelief[] = [
+  'holding',
+  'doubting',
+  'waiting',
+  'asking',
+  'releasing',
+  'leaving',
+  'lost',
+  'failed',
+];
+
+export function standingsOf(facts: RecordingFacts, process: RecordedProcess): Track<Standing> {
+  const { name, machines } = process;
+  const sources = {
+    beliefs: activeOf(process.beliefs),
+    freezes: activeOf(process.freezes),
+    absences: activeOf(process.absences),
+    gaps: activeOf(gapsFor(process.gaps, usesLock(process) ? 'lock' : 'all')),
+    falseBeliefs: activeOf(facts.falseBeliefs.filter(({ who }) => who === name)),
+    overlaps: activeOf(facts.overlaps.filter(({ between }) => between.includes(name))),
+    sessions: activeOf(machines.flatMap(({ machine, periods }) => (machine === 'session' ? periods : []))),
+  };
+  return computed(facts.start, Object.values(sources), (now): Standing => {
+    const has = (track: Track<readonly unknown[]>): boolean => (valueAt(track, now)?.length ?? 0) > 0;
+    const beliefs = valueAt(sources.beliefs, now) ?? [];
+    const sessions = valueAt(sources.sessions, now) ?? [];
+    const belief = byWeight.find((state) => beliefs.some((own) => own.state === state));
+    // A lock that was lost or never won stays in that state, which says nothing once the process has asked again.
+    const isOld = (belief === 'lost' || belief === 'failed') && !isLatest(process, beliefs.at(-1)!.fromSeq, now.seq);
+    return {
+      condition: valueAt(sources.absences, now)?.[0]?.how ?? (has(sources.freezes) ? 'frozen' : 'running'),
+      isUnrecorded: has(sources.gaps),
+      belief: isOld ? undefined : belief,
+      isFalse: has(sources.falseBeliefs),
+      isContested: has(sources.overlaps),
+      session: (sessions.findLast(({ state }) => state !== 'closed' && state !== 'expired') ?? sessions.at(-1))?.state,
+    };
+  });
+}
+
+function isLatest({ beliefs }: RecordedProcess, sinceSeq: number, nowSeq: number): boolean {
+  return !beliefs.some(({ fromSeq }) => fromSeq > sinceSeq && fromSeq <= nowSeq);
+}
+
+export function runsMachine({ machines }: RecordedProcess, id: string): boolean {
+  return machines.some(({ machine }) => machine === id);
+}
+
+export function usesLock(process: RecordedProcess): boolean {
+  return runsMachine(process, 'lock');
+}

@@ -1,0 +1,97 @@
+/** What there is to tell about a process's calls and breakers. Every try is told. */
+import type { RecordingFacts } from '../../analysis/facts/recording.ts';
+import type { RecordedCall, RecordedTry } from '../../analysis/facts/recording/calls.ts';
+import { covers, finishOf, startOf } from '../../analysis/facts/recording/periods.ts';
+import type { RecordedProcess } from '../../analysis/facts/recording/process.ts';
+import { counted } from '../../text/count.ts';
+import { formatDuration } from '../../text/duration.ts';
+import type { Happening } from './happening.ts';
+import { breakerName, breakerStatuses, lockWordsOf, partyIds } from './wording.ts';
+
+export function tellCalls(facts: RecordingFacts, process: RecordedProcess): Happening[] {
+  const told = process.calls.flatMap((call) => tellCall(facts, process, call));
+  return [...told, ...tellBreakers(process, told)];
+}
+
+function tellCall(facts: RecordingFacts, process: RecordedProcess, call: RecordedCall): Happening[] {
+  const told: Happening[] = [];
+  for (const made of call.tries) {
+    if (!made.isTornFrom && made.outcome !== 'refused')
+      told.push({ ...tellStart(facts, process.name, made), cause: told.at(-1) });
+    if (made.outcome) told.push({ ...tellEnd(process.name, made, call), cause: told.at(-1) });
+  }
+  const last = call.tries.at(-1);
+  if (call.outcome && call.outcome !== 'ok' && last?.outcome && last.nextMs !== undefined) {
+    const label = call.outcome === 'cancelled' ? 'cancels the call' : 'gives up on the call';
+    const text = `${process.name} ${label} before its next try.`;
+    told.push({ ...finishOf(call), who: process.name, text, label, tally: 'waits', cause: told.at(-1) });
+  }
+  return told;
+}
+
+function tellStart(facts: RecordingFacts, who: string, made: RecordedTry): Happening {
+  const { attempt = 1, limit } = made;
+  const label = made.attempt === undefined ? 'call' : `try ${attempt}`;
+  const ofLimit = limit === undefined || limit > 1e6 ? '' : ` of ${limit}`;
+  const deed =
+    attempt === 1 ? `${who} calls the service` : `${who} calls the service again, with try ${attempt}${ofLimit}`;
+  const base = { ...startOf(made), who, label, message: { party: partyIds.service, isReply: false } };
+  if (facts.falseBeliefs.some((lapse) => lapse.who === who && covers(lapse, made.fromSeq)))
+    return { ...base, text: `${deed}, although it no longer ${lockWordsOf(facts).holds}.`, weight: 'risk' };
+  return { ...base, text: `${deed}.`, tally: 'tries' };
+}
+
+function tellEnd(who: string, made: RecordedTry, call: RecordedCall): Happening {
+  const { outcome, error, attempt = 1, nextMs } = made;
+  const which = attempt === 1 && call.tries.length === 1 && nextMs === undefined ? 'call' : `try ${attempt}`;
+  const after = made.isTornFrom ? '' : ` after ${formatDuration(made.toMs - made.fromMs)}`;
+  const base = { ...finishOf(made), who };
+  const reply = { party: partyIds.service, isReply: true };
+  if (outcome === 'ok')
+    return { ...base, text: `${who}’s ${which} succeeds${after}.`, label: 'OK', message: reply, tally: 'ok' };
+  if (outcome === 'cancelled') {
+    const text = `${who} cancels its ${which}${after}. The service may still carry it out.`;
+    return { ...base, text, label: `cancels its ${which}`, tally: 'cancelled' };
+  }
+  const sequel = sequelOf(who, made, call);
+  if (outcome === 'timedOut')
+    return { ...base, text: `${who}’s ${which} times out${after}.${sequel}`, label: 'times out', tally: 'failed' };
+  if (outcome === 'refused') {
+    const by = error === 'open' ? 'breaker' : 'own policy';
+    const text = `${who}’s ${by} refuses ${which === 'call' ? 'a call' : which}, which never reaches the service.${sequel}`;
+    return { ...base, text, label: `${by} refuses ${which === 'call' ? 'a call' : which}`, tally: 'refused' };
+  }
+  const text = `${who}’s ${which} fails${after}.${sequel}`;
+  return { ...base, text, label: 'fails', message: { ...reply, isError: true }, tally: 'failed' };
+}
+
+function sequelOf(who: string, made: RecordedTry, call: RecordedCall): string {
+  if (made.nextMs !== undefined) return ` The next try is due in ${formatDuration(made.nextMs - made.toMs)}.`;
+  const givesUp = made === call.tries.at(-1) && call.outcome !== undefined && call.outcome !== 'ok';
+  return givesUp && (made.attempt ?? 1) > 1 ? ` ${who} gives up after ${counted(made.attempt!, 'tries')}.` : '';
+}
+
+const breakerNews: Readonly<Record<string, string>> = {
+  closed: 'closes, and lets calls through again',
+  open: 'opens, and refuses calls from here on',
+  'half-open': 'is half-open, and lets trial calls through',
+};
+
+function tellBreakers(process: RecordedProcess, calls: readonly Happening[]): Happening[] {
+  const who = process.name;
+  return process.breakers.flatMap(({ address, states }) => {
+    const name = breakerName(process, address);
+    let before: Happening | undefined;
+    return states.flatMap((period): Happening[] => {
+      const { state, entry, isTornFrom } = period;
+      if (!entry || isTornFrom) return [];
+      const word = breakerStatuses[state]?.text ?? state;
+      const isOutcome = entry.event.type === 'settled' || entry.event.type === 'cancel';
+      const outcome = isOutcome ? calls.findLast(({ seq, tally }) => seq <= entry.seq && tally !== 'tries') : undefined;
+      const text = `${who}’s ${name} ${breakerNews[state] ?? `is ${word}`}.`;
+      const cause = isOutcome ? outcome : state === 'half-open' ? before : undefined;
+      before = { ...startOf(period), who, text, label: `${name} is ${word}`, weight: 'change', cause };
+      return [before];
+    });
+  });
+}
