@@ -9,7 +9,7 @@ export interface Happening extends Instant {
   /** What a sequence diagram shows of it: a note on the lifeline of `who`, unless it is a message. */
   label: string;
   /** `isReply` means that it travels to `who`. */
-  message?: { party: string; isReply: boolean; isError?: boolean };
+  message?: { party: string; label: string; isReply: boolean; isError?: boolean };
   /** A `fault` befalls a process, and a `risk` is a belief that is false or contested. Both are decisive. */
   weight?: 'fault' | 'risk' | 'change' | 'gap';
   /** It is routine, and only counted under this name when too much happens at once. */

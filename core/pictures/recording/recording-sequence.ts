@@ -2,20 +2,20 @@
 import { bisect } from '../../collections/bisect.ts';
 import { markOf, summaryOf } from '../../text/verdict.ts';
 import { columnsOf, type NoteRow, type Sequence, type SequencePeriod, type SequenceRow } from '../sequence/sequence.ts';
+import type { Stage } from '../stage/stage.ts';
+import { valueAt } from '../stage/track.ts';
 import type { Happening } from './happening.ts';
 import { type Narrative, openingOf } from './narrative.ts';
 import type { RecordedPassage } from './passages.ts';
 import type { Standing } from './standing.ts';
-import { stretchesOf, computed } from './tracks.ts';
-import { valueAt } from '../stage/track.ts';
+import { computed, stretchesOf } from './tracks.ts';
 import { partyIds } from './wording.ts';
 
-const mostLifelines = 4;
-
-export function recordingSequence(narrative: Narrative, ownNames: readonly string[]): Sequence {
+/** @param stage the processes that have a card of their own get a lifeline of their own. */
+export function recordingSequence(narrative: Narrative, stage: Stage): Sequence {
   const { facts, passages, claims } = narrative;
   const names = facts.processes.map(({ name }) => name);
-  const named = names.length > mostLifelines ? ownNames : names;
+  const named = names.filter((name) => stage.boxes.some(({ id }) => id === name));
   const columnOf = (who: string): string => (who.startsWith('/') || named.includes(who) ? who : partyIds.others);
   const told = passages.flatMap((passage) => rowsOf(passage, columnOf));
   const opening = noteRow(facts.start, columnOf(names[0] ?? partyIds.zookeeper), 'caption', openingOf(narrative));

@@ -35,7 +35,7 @@ function tellStart(facts: RecordingFacts, who: string, made: RecordedTry): Happe
   const ofLimit = limit === undefined || limit > 1e6 ? '' : ` of ${limit}`;
   const deed =
     attempt === 1 ? `${who} calls the service` : `${who} calls the service again, with try ${attempt}${ofLimit}`;
-  const base = { ...startOf(made), who, label, message: { party: partyIds.service, isReply: false } };
+  const base = { ...startOf(made), who, label, message: { party: partyIds.service, label, isReply: false } };
   if (facts.falseBeliefs.some((lapse) => lapse.who === who && covers(lapse, made.fromSeq)))
     return { ...base, text: `${deed}, although it no longer ${lockWordsOf(facts).holds}.`, weight: 'risk' };
   return { ...base, text: `${deed}.`, tally: 'tries' };
@@ -48,7 +48,7 @@ function tellEnd(who: string, made: RecordedTry, call: RecordedCall): Happening 
   const base = { ...finishOf(made), who };
   const reply = { party: partyIds.service, isReply: true };
   if (outcome === 'ok')
-    return { ...base, text: `${who}’s ${which} succeeds${after}.`, label: 'OK', message: reply, tally: 'ok' };
+    return { ...base, text: `${who}’s ${which} succeeds${after}.`, label: 'OK', message: { ...reply, label: 'OK' }, tally: 'ok' };
   if (outcome === 'cancelled') {
     const text = `${who} cancels its ${which}${after}. The service may still carry it out.`;
     return { ...base, text, label: `cancels its ${which}`, tally: 'cancelled' };
@@ -62,7 +62,7 @@ function tellEnd(who: string, made: RecordedTry, call: RecordedCall): Happening 
     return { ...base, text, label: `${by} refuses ${which === 'call' ? 'a call' : which}`, tally: 'refused' };
   }
   const text = `${who}’s ${which} fails${after}.${sequel}`;
-  return { ...base, text, label: 'fails', message: { ...reply, isError: true }, tally: 'failed' };
+  return { ...base, text, label: 'fails', message: { ...reply, label: 'failed', isError: true }, tally: 'failed' };
 }
 
 function sequelOf(who: string, made: RecordedTry, call: RecordedCall): string {

@@ -10,8 +10,7 @@ import { contenderName, type LockWords, lockWordsOf, partyIds, stranger } from '
 /** A contender that gets its turn sooner has only looked at the line, and a holder that learns of its turn sooner hasn't missed it. */
 const promptMs = 100;
 
-const toServer = { party: partyIds.zookeeper, isReply: false };
-const fromServer = { party: partyIds.zookeeper, isReply: true };
+const toServer = (label: string): NonNullable<Happening['message']> => ({ party: partyIds.zookeeper, label, isReply: false });
 
 /** @param faults what has befallen the processes, in order. These are the causes of expiries. */
 export function tellLock(facts: RecordingFacts, faults: readonly Happening[]): Happening[] {
@@ -107,7 +106,7 @@ function tellBelief(
   ];
   switch (state) {
     case 'asking':
-      return told(`asks for ${words.it}`, { tally: 'asks', message: toServer });
+      return told(`asks for ${words.it}`, { tally: 'asks', message: toServer('join the line') });
     case 'waiting': {
       const holder = facts.holdings.find((turn) => covers(turn, belief.fromSeq) && turn.path !== belief.znode);
       if (!holder && belief.toSeq < Infinity && belief.toMs - belief.fromMs < promptMs) return [];
@@ -119,12 +118,12 @@ function tellBelief(
     }
     case 'holding':
       if (entry.from?.startsWith('doubtful')) return told(`finds that it still ${words.holds}`, { weight: 'change' });
-      return told(words.takes, { tally: 'takes', message: fromServer });
+      return told(words.takes, { tally: 'takes', message: { ...toServer('your turn'), isReply: true } });
     case 'doubting':
       return told(`can no longer be sure that it ${words.holds}`, { weight: 'change' });
     case 'releasing':
-      if (entry.from?.startsWith('held')) return told(words.releases, { tally: 'releases', message: toServer });
-      return told('gives up its place in the line', { tally: 'releases', message: toServer });
+      if (entry.from?.startsWith('held')) return told(words.releases, { tally: 'releases', message: toServer('release') });
+      return told('gives up its place in the line', { tally: 'releases', message: toServer('leave the line') });
     case 'lost':
       return told(`learns that it has lost ${words.it}`, { weight: 'change' });
     case 'leaving':

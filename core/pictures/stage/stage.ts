@@ -144,6 +144,8 @@ export interface StageZnode extends Lifetime {
   status: Track<ZnodeStatus>;
   /** The status is its data, and is set in larger type. */
   hasData?: boolean;
+  /** It isn't deleted at its end, but a recording loses sight of it. */
+  isTorn?: boolean;
 }
 
 export interface ZnodeStatus extends Status {
@@ -412,6 +414,8 @@ export interface StageTry extends Timed {
 
 export interface SwitchState extends Timed {
   position: 'closed' | 'open' | 'half-open';
+  /** A recording doesn't show the position, so nothing is drawn. */
+  isUnknown?: boolean;
 }
 
 /** What a breaker remembers. */

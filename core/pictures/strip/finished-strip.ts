@@ -15,6 +15,7 @@ export function finishedStrip(timeline: Timeline): Strip {
     seenMs: toMs,
     rows: timeline.lanes.map((lane) => rowOf(lane, timeline)),
     arrows: timeline.arrows,
+    ...(timeline.isRecorded && { countsRest: true }),
   };
 }
 

@@ -39,7 +39,7 @@ export function planStrip(strip: Strip, { width, height }: StageSize): StripPlan
   const hasKeyLine = isNarrow && strip.graph?.kind === 'calls' && height >= keyLine.leastStripHeight;
   const room = Math.max(rowPitch.least, height - axisHeight - (hasKeyLine ? keyLine.height : 0));
   const graphs = strip.graph ? [strip.graph] : [];
-  const shown = [...strip.rows.slice(0, Math.floor(room / rowPitch.least) - graphs.length), ...graphs];
+  const shown = [...fittingRows(strip, Math.floor(room / rowPitch.least) - graphs.length), ...graphs];
   const spare = (room - shown.length * rowPitch.least) / sum(shown, ({ kind }) => weights[kind]);
   const left = Math.round(Math.min(gutterFor(shown, isNarrow), width * (isNarrow ? 0.34 : 0.24)));
   const gap = Math.min(5, 1 + spare / 4);
@@ -56,6 +56,14 @@ export function planStrip(strip: Strip, { width, height }: StageSize): StripPlan
   return { strip, axis, x, rows, floor: Math.max(0, y - gap), isNarrow, keysY };
 }
 
+function fittingRows({ rows, countsRest, period }: Strip, count: number): readonly StripRow[] {
+  if (!countsRest || rows.length <= count) return rows.slice(0, count);
+  const name = `${rows.length - count + 1} more`;
+  const labels = ['The timeline view has every row', 'see the timeline'];
+  const bars = [{ fromMs: period.fromMs, toMs: period.toMs, tone: 'done' as const, labels }];
+  return [...rows.slice(0, count - 1), { id: '/rest', name, short: name, kind: 'bars', bars, marks: [] }];
+}
+
 /** The room for the names. */
 function gutterFor(rows: readonly StripRow[], isNarrow: boolean): number {
   const names = rows.map(
@@ -65,7 +73,8 @@ function gutterFor(rows: readonly StripRow[], isNarrow: boolean): number {
 }
 
 /** @returns a height for a strip that should leave most of the room to its stage. */
-export function compactHeight({ rows }: Strip): number {
+export function compactHeight({ rows, countsRest }: Strip): number {
+  if (countsRest && rows.length > 8) return axisHeight + Math.min(13, rows.length) * 15;
   const wanted = sum(rows, ({ kind }) => Math.min(2, weights[kind]) * rowPitch.compact);
   return axisHeight + Math.max(Math.min(wanted, 5 * rowPitch.compact), Math.min(8, rows.length) * 16);
 }

@@ -11,6 +11,8 @@ export interface Strip {
   restMs?: number;
   /** The most important first, since a low strip leaves out the last. */
   rows: readonly StripRow[];
+  /** If rows are left out, the last one that is drawn says how many. */
+  countsRest?: boolean | undefined;
   /** It stands under the rows, and is never left out. */
   graph?: StripRow | undefined;
   arrows?: readonly Arrow[];

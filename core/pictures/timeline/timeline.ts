@@ -13,6 +13,8 @@ export interface Timeline {
   clockMs?: number;
   /** It has an author's long names, for which the layout makes room. */
   keepsNames?: boolean;
+  /** It shows somebody's own processes, so a strip must not leave out a lane without saying so. */
+  isRecorded?: boolean;
   /** An author's remarks, in order. They are drawn above the lanes. */
   notes?: { atMs: number; text: string }[];
   endMs: number;

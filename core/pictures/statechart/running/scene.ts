@@ -190,7 +190,9 @@ function takenUntil({ actors }: StageMachine, moves: readonly ShownMove[], now: 
     const enough = taken.length + Math.max(2, recentMoves / actors.length);
     for (let i = indexAt(actor.moves, now); i >= 0 && taken.length < enough; i--) {
       const [atMs, seq, index] = actor.moves[i]!;
-      const move = moves[index]!;
+      const move = moves[index];
+      // A recording has a gap here, and no earlier move leads to the present state.
+      if (!move) break;
       if (move.from && move.to && move.from !== move.to) taken.push({ atMs, seq, actor, move });
     }
   }

@@ -25,7 +25,7 @@ export const breakerPart: PartKind<PartOf<'breaker'>> = {
   draw: drawBreaker,
   describe: (part, now) =>
     [
-      `the switch is ${valueAt(part.state, now)?.position}`,
+      !valueAt(part.state, now)?.isUnknown && `the switch is ${valueAt(part.state, now)?.position}`,
       breakerWords(part, now)[0],
       part.window && windowWords(part.window, now),
     ]
@@ -37,6 +37,7 @@ export const breakerPart: PartKind<PartOf<'breaker'>> = {
 function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   const { pen, now, plan } = scene;
   const state = valueAt(part.state, now) ?? { position: 'closed' };
+  if (state.isUnknown) return;
   const card = boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))!;
   if (part.window && plan.isAcross)
     drawWindow(scene, part.window, part.limit, windowRoom(scene, frameOf(scene, card.id)));

@@ -74,7 +74,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   const spare = scene.stage.isStory ? Math.max(0, frame.y + frame.height - top - used) : 0;
   const height = isTight ? (spare < 16 ? 26 : 40) : 46;
   const row = { ...inset(frame, 4, 0), y: top + rows.znodes + spare * 0.8 - height - (isTight ? 2 : 8), height };
-  const shown = zookeeper.znodes.filter((znode) => isShown(znode, scene));
+  const shown = zookeeper.znodes.filter((znode) => (znode.isTorn ? isAlive(znode, scene.now) : isShown(znode, scene)));
   const isCrowded = zookeeper.znodes.some(({ owner }) =>
     scene.stage.boxes.some(({ id, kind }) => id === owner && kind === 'crowd'),
   );
