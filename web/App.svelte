@@ -11,6 +11,7 @@
   const run = $derived(here.address.page === 'lesson' ? here.address.run : null);
   const titles: Partial<Record<string, string>> = {
     glossary: 'Glossary · ',
+    live: 'Your program · ',
     playground: 'Playground · ',
     trace: 'A trace · ',
   };
@@ -94,6 +95,15 @@
     {@render loading()}
   {:then { default: TracePage }}
     {#key fileKey}<TracePage {fileKey} />{/key}
+  {:catch}
+    {@render failed('page')}
+  {/await}
+{:else if here.address.page === 'live'}
+  {@const { lock } = here.address}
+  {#await import('./pages/live/LivePage.svelte')}
+    {@render loading()}
+  {:then { default: LivePage }}
+    <LivePage {here} {lock} />
   {:catch}
     {@render failed('page')}
   {/await}

@@ -74,7 +74,10 @@
       <Transport {player} isBare stepLabels={['Previous step', 'Next step']} />
     </div>
     <div class="sentence" class:harm={step.isHarm}>
-      <p aria-live="polite"><span class="count">{position.step + 1} of {lastStep + 1}</span> {step.text}</p>
+      <p aria-live={cursor.isAnnounced ? 'polite' : 'off'}>
+        <span class="count">{position.step + 1} of {lastStep + 1}</span>
+        {step.text}
+      </p>
     </div>
     <div class="row more">
       {#if !picture && (showsChart || firstWithMachine !== undefined)}

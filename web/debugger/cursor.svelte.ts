@@ -8,6 +8,8 @@ import { SteppedRun } from './stepped-run.ts';
 
 /** The reader's place in a run, which the debugger's views share. Each new run gets a player, at the same step. */
 export class Cursor {
+  /** Whether screen readers are told the sentence of each step that the cursor reaches. */
+  isAnnounced = $state(true);
   readonly #stage: Stage;
   #latestRun: SteppedRun | undefined;
   readonly player = $derived.by(() => this.#playerOf(this.#stage));

@@ -17,7 +17,8 @@ addEventListener('keydown', (event) => {
   search();
 });
 
-startOfflineCache();
+// The live page needs its server anyway, and saving the whole site would slow the program that it shows.
+if (!/^#\/live\b/.test(location.hash)) startOfflineCache();
 
 /** The home page has the field; other pages open it in a dialog. */
 function search(): void {

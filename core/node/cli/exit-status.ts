@@ -41,7 +41,7 @@ function fail(status: number): void {
 }
 
 /** As a shell reports a process that the signal killed. */
-function statusOf(signal: NodeJS.Signals | undefined): number {
+export function statusOf(signal: NodeJS.Signals | undefined): number {
   // Windows has no SIGPIPE.
   return signal === undefined ? 0 : 128 + (signal === 'SIGPIPE' ? 13 : constants.signals[signal]);
 }
@@ -111,12 +111,8 @@ export function catchInterruption(repeated: 'kills' | 'is ignored' = 'kills'): I
  * @returns resolves at SIGINT or SIGTERM, when standard output closes, or when the npx that started it has ended.
  */
 export function whenToldToStop(ifOutputCloses: 'fails' | 'succeeds'): Promise<void> {
-  const { ppid, env } = process;
-  const isRunByNpx =
-    env['npm_lifecycle_event'] === 'npx' && /^["']?zootrope["']?$/.test(env['npm_lifecycle_script'] ?? '');
   return new Promise((resolve) => {
-    // npx passes a signal only to the shell in which it runs us. Some shells then end without passing it on.
-    const parentWatch = isRunByNpx ? setInterval(() => process.ppid !== ppid && stop(), 100).unref() : undefined;
+    const parentWatch = onNpxEnd(() => stop());
     const stop = () => {
       clearInterval(parentWatch);
       process.off('SIGINT', stop).off('SIGTERM', stop);
@@ -130,4 +126,33 @@ export function whenToldToStop(ifOutputCloses: 'fails' | 'succeeds'): Promise<vo
     process.on('SIGINT', stop).on('SIGTERM', stop);
     process.stdout.on('error', onClosed);
   });
+}
+
+/**
+ * For a command that runs a program, and leaves it to that program what a signal does.
+ *
+ * @param listener also gets SIGTERM when the npx that started the command has ended.
+ * @returns a function that gives the signals their default effect again.
+ */
+export function onStopSignal(listener: (signal: NodeJS.Signals) => void): () => void {
+  let last: { signal: NodeJS.Signals; atMs: number } | undefined;
+  const receive = (signal: NodeJS.Signals) => {
+    if (last?.signal === signal && performance.now() - last.atMs < echoMs) return;
+    last = { signal, atMs: performance.now() };
+    listener(signal);
+  };
+  const parentWatch = onNpxEnd(() => last ?? receive('SIGTERM'));
+  for (const signal of signals) process.on(signal, receive);
+  return () => {
+    clearInterval(parentWatch);
+    for (const signal of signals) process.off(signal, receive);
+  };
+}
+
+/** npx passes a signal only to the shell in which it runs us. Some shells then end without passing it on. */
+function onNpxEnd(listener: () => unknown): NodeJS.Timeout | undefined {
+  const { ppid, env } = process;
+  const isRunByNpx =
+    env['npm_lifecycle_event'] === 'npx' && /^["']?zootrope["']?$/.test(env['npm_lifecycle_script'] ?? '');
+  return isRunByNpx ? setInterval(() => process.ppid !== ppid && listener(), 100).unref() : undefined;
 }

@@ -18,6 +18,9 @@ Put figures in your docs
   zootrope figure SCENARIO    draw it as an SVG, an HTML page or Mermaid
   zootrope check PATH…        check that the figures in your pages are true, or replay a trace
 
+See your own program
+  zootrope watch -- COMMAND…  draw its locks, sessions, retries and breakers while it runs
+
 Test your own program, in any language
   zootrope try -- COMMAND…    run it many times against a simulated ZooKeeper, trying faults
   zootrope serve [FILE.txt]   start a simulated ZooKeeper or HTTP service, with your own faults
@@ -359,6 +362,30 @@ Examples:
   zootrope open version-2 app.log
   zootrope open ana.ndjson ben.ndjson
   zootrope open server-1 server-2 --path /jobs/report --client ana=ana.log --out report.html`,
+  watch: `zootrope watch [options] -- COMMAND…
+
+Runs your program unchanged, and draws it on a live page. It records every Node process under
+COMMAND that uses Zootrope's sessions, locks, retries or breakers, and prints the page's address.
+Only this machine can open the page. No password, znode data, body or error text is recorded.
+
+  --on HOST[:PORT][,HOST[:PORT]]…[/CHROOT]
+                       the program's ZooKeeper. The page then shows who really holds the lock,
+                       beside what each process believes
+${accessOptions}
+  --out FILE           saves the recording when the program ends, also after Ctrl-C or a crash.
+                       The debugger, "zootrope figure" and "zootrope check" open it
+  --path /LOCK         the lock to show and to save (default: the busiest)
+  --port N             the page's port (default 4174, or any free port if that one is taken)
+  --example            watches three replicas of an example job on a simulated ZooKeeper, in
+                       place of COMMAND
+
+The exit status is that of COMMAND. In a terminal, the page stays available after COMMAND has
+ended by itself, until Ctrl-C.
+
+Examples:
+  zootrope watch --example
+  zootrope watch -- node job.js
+  zootrope watch --on 127.0.0.1:2181 --out night.ndjson -- npm start`,
   who: `zootrope who HOST[:PORT][,HOST[:PORT]]…[/CHROOT] /PATH [options]
 
 Says who holds a lock or semaphore or leads an election right now, and who waits: since when, and

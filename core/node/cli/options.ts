@@ -39,6 +39,7 @@ const options = {
   client: { type: 'string', multiple: true },
   data: { type: 'boolean' },
   watch: { type: 'boolean' },
+  example: { type: 'boolean' },
   host: { type: 'string' },
   port: { type: 'string' },
   answer: { type: 'string' },

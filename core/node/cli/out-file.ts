@@ -53,6 +53,13 @@ export function saveText(file: string, text: string | Buffer): void {
   }
 }
 
+/** Finds out before a long run whether its result can be saved, and leaves the file as it is. @throws {UsageError} */
+export function checkWritable(file: string): void {
+  // Opening a named pipe would wait for a reader, and closing it would send that reader away.
+  if (!withFileErrors(file, () => statSync(file, { throwIfNoEntry: false }), 'write')?.isFIFO())
+    outFile(file).discard();
+}
+
 function open(file: string): Replacement {
   const stats = statSync(file, { throwIfNoEntry: false });
   // Reopening it would write from the start, over what the shell has already put there.

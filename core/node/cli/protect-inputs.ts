@@ -14,7 +14,7 @@ interface Inputs {
 }
 
 /** The other commands move their report to standard error when `--out` takes standard output. */
-const alwaysPrint = ['open', 'serve', 'try'];
+const alwaysPrint = ['open', 'serve', 'try', 'watch'];
 
 /**
  * Refuses an `--out` that would replace a file that the command reads, by whatever name or link, or be mixed with its report.

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { withoutCredentials } from '../../../text/credentials.ts';
 import { printable } from '../../../text/printable.ts';
-import { UsageError } from '../../../text/usage-error.ts';
+import { cannotRun } from '../../wire/cannot-run.ts';
 
 export interface ProgramExit {
   /** Null if a signal ended it. */
@@ -75,17 +75,6 @@ async function start([file = '', ...args]: readonly string[], env: NodeJS.Proces
     throw cannotRun(file, error);
   }
 }
-
-function cannotRun(file: string, error: unknown): UsageError {
-  const { code = '', message } = error as NodeJS.ErrnoException;
-  return new UsageError(`cannot run "${file}": ${reasons[code] ?? message}`);
-}
-
-const reasons: Record<string, string> = {
-  ENOENT: 'there is no such program',
-  EACCES: 'it is not executable, or you may not run it',
-  E2BIG: 'its arguments are too long',
-};
 
 function signalAll(child: Child, signal: NodeJS.Signals): void {
   // Once the program has ended, its id may belong to another process.

@@ -1,0 +1,26 @@
+import { debuggedRecording } from '../../../core/embedding/fence/recorded-run.ts';
+import { onJob } from '../../worker.ts';
+import type { ShownRun } from '../trace/opened-trace.ts';
+import { readTraceFile } from '../trace/read-trace-file.ts';
+
+export interface LiveJob {
+  file: Blob;
+  /** Whether the program is still running. */
+  isLive: boolean;
+}
+
+export interface LiveReading {
+  /** Undefined while no process has recorded anything. */
+  run: ShownRun | undefined;
+  /** The paths of the locks that were seen. */
+  locks: readonly string[];
+  /** The one that the run is about. */
+  lock: string | undefined;
+}
+
+onJob<LiveJob, LiveReading>(async ({ file, isLive }): Promise<LiveReading> => {
+  const trace = await readTraceFile(file);
+  const { cast = {}, recording } = trace.header;
+  const run = Object.keys(cast).length > 0 ? debuggedRecording(trace, { isLive }) : undefined;
+  return { run, locks: recording?.locks.map(({ path }) => path) ?? [], lock: recording?.lock };
+});

@@ -1,0 +1,35 @@
+import type { WatchStatus } from '../../../core/trace/recording/watch-protocol.ts';
+
+export interface LiveState {
+  status: WatchStatus | undefined;
+  isGone: boolean;
+  isPaused: boolean;
+  hasRun: boolean;
+}
+
+export interface StateWords {
+  state: 'connecting' | 'absent' | 'waiting' | 'live' | 'paused' | 'ended' | 'stopped';
+  title: string;
+  detail: string;
+}
+
+/** Says whether the page shows the present, and if not, why. Screen readers announce it, so it never has a time or a count. */
+export function stateWords({ status, isGone, isPaused, hasRun }: LiveState): StateWords {
+  if (!status)
+    return isGone
+      ? { state: 'absent', title: 'Not connected', detail: 'zootrope watch isn’t running at this address.' }
+      : { state: 'connecting', title: 'Connecting …', detail: '' };
+  if (status.exit !== undefined) {
+    const how = status.exit === 0 ? '' : `Its exit status was ${status.exit}.`;
+    const saved = hasRun && status.out !== undefined ? `The recording is in ${status.out}.` : '';
+    return { state: 'ended', title: 'The program has ended', detail: `${how} ${saved}`.trim() };
+  }
+  if (isGone) {
+    const detail = hasRun ? 'This is the last that the page saw. You can still step through it and save it.' : '';
+    return { state: 'stopped', title: 'zootrope watch has stopped', detail };
+  }
+  if (!hasRun) return { state: 'waiting', title: 'Live', detail: 'The program is running.' };
+  return isPaused
+    ? { state: 'paused', title: 'Paused', detail: 'The program keeps running. End returns to the present.' }
+    : { state: 'live', title: 'Live', detail: 'This is the present. Step back to pause the picture.' };
+}
