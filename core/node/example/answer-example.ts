@@ -2,12 +2,12 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { RunningExample } from './start-example.ts';
 
 /**
- * `GET /example` lists the example's buttons, and `POST /example/ID` presses one. Call it after checking the Host header.
+ * `GET /watch/example` lists the example's buttons, and `POST /watch/example/ID` presses one. Call it after checking the Host header.
  *
  * @returns false for any other address.
  */
 export function answerExample(example: RunningExample, request: IncomingMessage, response: ServerResponse): boolean {
-  const [path, id] = /^\/example(?:\/([\w-]+))?$/.exec(request.url ?? '') ?? [];
+  const [path, id] = /^\/watch\/example(?:\/([\w-]+))?$/.exec(request.url ?? '') ?? [];
   if (path === undefined) return false;
   const refuse = (status: number): void => void response.writeHead(status).end();
   const sendControls = (): void => {

@@ -17,10 +17,10 @@
 
   function press(id: string): void {
     onpress();
-    void ask(`/example/${id}`, 'POST');
+    void ask(`/watch/example/${id}`, 'POST');
   }
 
-  onMount(() => void ask('/example', 'GET'));
+  onMount(() => void ask('/watch/example', 'GET'));
 </script>
 
 <section class="no-print" aria-label="Break the example">
