@@ -9,7 +9,7 @@ import { observeServer, type ServerAccess, type ServerObserver } from './observe
 import type { WatchStatus } from '../../trace/recording/watch-protocol.ts';
 import { type PageServer, type PageSource, servePage } from './serve-page.ts';
 
-export interface Watching {
+export interface ProgramWatch {
   /** The environment in which to start the program. */
   env: NodeJS.ProcessEnv;
   /** @throws {Unreachable} @throws {UsageError} */
@@ -24,7 +24,7 @@ export interface Watching {
 }
 
 /** @param defaultLock the lock to show unless the page chooses one; by default, the busiest. */
-export function startWatching(defaultLock: string | undefined): Watching {
+export function startWatching(defaultLock: string | undefined): ProgramWatch {
   const folder = temporaryFolder();
   const recordings = followRecordings(folder);
   const status: WatchStatus = { runId: randomUUID(), isExample: false };

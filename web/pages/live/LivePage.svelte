@@ -11,18 +11,18 @@
   import '../explore/layout.css';
   import Results from '../trace/Results.svelte';
   import ExampleControls from './ExampleControls.svelte';
-  import { LiveRun } from './live-run.svelte.ts';
+  import { FollowedRun } from './followed-run.svelte.ts';
   import LiveState from './LiveState.svelte';
   import NothingRecorded from './NothingRecorded.svelte';
-  import { stateWords } from './state-words.ts';
+  import { liveWords } from './live-words.ts';
 
   /** `lock`: the lock that the address names; null for the busiest. */
   const { here, lock }: { here: Location; lock: string | null } = $props();
 
-  const live = new LiveRun(showPresent);
+  const live = new FollowedRun(showPresent);
   const { shown, status, isGone, isPaused } = $derived(live);
   const run = $derived(shown?.run);
-  const words = $derived(stateWords({ status, isGone, isPaused, hasRun: run !== undefined }));
+  const words = $derived(liveWords({ status, isGone, isPaused, hasRun: run !== undefined }));
   const debugging = new Debugging(() => run);
   const { cursor } = debugging;
   const parts = { steps: 'Steps', results: 'Results' };

@@ -1,8 +1,8 @@
 <!-- Whether the page shows the present, with the button that pauses and resumes it. -->
 <script lang="ts">
-  import type { StateWords } from './state-words.ts';
+  import type { LiveWords } from './live-words.ts';
 
-  const { words, onpause, onresume }: { words: StateWords; onpause: () => void; onresume: () => void } = $props();
+  const { words, onpause, onresume }: { words: LiveWords; onpause: () => void; onresume: () => void } = $props();
   const { state: current, title, detail } = $derived(words);
 </script>
 

@@ -1,8 +1,8 @@
 <!-- What the live page says in place of a picture. -->
 <script lang="ts">
-  import type { StateWords } from './state-words.ts';
+  import type { LiveWords } from './live-words.ts';
 
-  const { state: current }: { state: StateWords['state'] } = $props();
+  const { state: current }: { state: LiveWords['state'] } = $props();
 </script>
 
 <div class="nothing">

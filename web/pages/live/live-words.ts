@@ -7,14 +7,14 @@ export interface LiveState {
   hasRun: boolean;
 }
 
-export interface StateWords {
+export interface LiveWords {
   state: 'connecting' | 'absent' | 'waiting' | 'live' | 'paused' | 'ended' | 'stopped';
   title: string;
   detail: string;
 }
 
 /** Says whether the page shows the present, and if not, why. Screen readers announce it, so it never has a time or a count. */
-export function stateWords({ status, isGone, isPaused, hasRun }: LiveState): StateWords {
+export function liveWords({ status, isGone, isPaused, hasRun }: LiveState): LiveWords {
   if (!status)
     return isGone
       ? { state: 'absent', title: 'Not connected', detail: 'zootrope watch isn’t running at this address.' }

@@ -14,7 +14,7 @@ const restMs = 400;
 const restWhileGoneMs = 2000;
 
 /** Follows `zootrope watch`: one request at a time, and none while the page is hidden. */
-export class LiveRun {
+export class FollowedRun {
   /** The last that `watch` said. */
   status = $state.raw<WatchStatus>();
   /** Whether the last request found no `watch`. */
