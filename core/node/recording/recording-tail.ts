@@ -14,6 +14,8 @@ export class RecordingTail {
   #lastMs: number;
   #hasSkipped = false;
   hasExited = false;
+  /** The system's id of its thread, if that is a worker thread. */
+  task: number | undefined;
   /** The size of each file that has been read, by its number. */
   readonly sizes = new Map<number, number>();
 
@@ -68,6 +70,7 @@ export class RecordingTail {
     this.#hasSkipped = false;
     this.#lastMs = line.at;
     this.hasExited ||= line.kind === 'exit';
+    if (line.kind === 'process') this.task = line.task;
     lines.push(line);
   }
 }

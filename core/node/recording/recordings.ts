@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Trace } from '../../trace/record.ts';
 import { Merger, type TraceQuery } from '../../trace/recording/merger.ts';
 import type { Observation } from '../../trace/recording/observation.ts';
+import { every, hostNowMs } from '../recorder/host-clock.ts';
 import { processState } from './process-state.ts';
 import { RecordingTail } from './recording-tail.ts';
 
@@ -13,7 +14,9 @@ export interface Recordings {
   observe(observation: Observation): void;
   /** Reads what is new. @returns the trace up to now. */
   trace(query?: TraceQuery): Trace;
-  /** Stops reading in the background. */
+  /** @returns the participants whose processes are still alive. */
+  running(): string[];
+  /** Reads for the last time. Later traces end at this moment. */
   close(): void;
 }
 
@@ -34,21 +37,21 @@ const pollMs = 200;
 const mostEnded = 100;
 const mostEndedBytes = 16 << 20;
 
-const now = () => Number(process.hrtime.bigint() / 1000n) / 1000;
-
 export function followRecordings(folder: string): Recordings {
   const merger = new Merger();
   const tails = new Map<string, RecordingTail>();
   /** The size of each recording that has been read to its end, oldest first. */
   const ended = new Map<string, number>();
   let observations: Observation[] = [];
-  let polledMs = now();
+  let polledMs = hostNowMs();
+  let isClosed = false;
+  const wallOffsetMs = Date.now() - polledMs;
 
   /** Asks about the process before reading its lines, so that a process that is found dead has no unread line. */
   function newsOf(id: string, { numbers, isBehind }: RecordingFiles, nowMs: number): News[] {
     const tail = tails.get(id) ?? new RecordingTail(folder, id, polledMs);
     tails.set(id, tail);
-    const state = processState(Number.parseInt(id));
+    const state = processState(tail.task ?? Number.parseInt(id));
     let atMs = -Infinity;
     const news = tail.read(numbers).map((line) => {
       atMs = Math.max(atMs, line.at);
@@ -63,7 +66,8 @@ export function followRecordings(folder: string): Recordings {
 
   /** @returns the time up to which everything has been read. It is taken first, so that a stall here doesn't look like a silence. */
   function poll(): number {
-    const nowMs = now();
+    if (isClosed) return polledMs;
+    const nowMs = hostNowMs();
     merger.awake(nowMs);
     const recordings = recordingsIn(folder);
     // A process whose files have been deleted may still be writing, but nothing more can be learned about it.
@@ -79,11 +83,25 @@ export function followRecordings(folder: string): Recordings {
     return nowMs;
   }
 
-  const timer = setInterval(poll, pollMs).unref();
+  const stopPolling = every(pollMs, poll);
   return {
-    observe: (observation) => void observations.push(observation),
-    trace: (query) => merger.trace(poll(), query),
-    close: () => clearInterval(timer),
+    observe(observation) {
+      if (!isClosed) observations.push(observation);
+    },
+    trace(query) {
+      const { header, records } = merger.trace(poll(), query);
+      const startedAt = new Date(header.recording!.zeroMs + wallOffsetMs).toISOString();
+      return { header: { ...header, startedAt }, records };
+    },
+    running() {
+      poll();
+      return merger.running();
+    },
+    close() {
+      poll();
+      stopPolling();
+      isClosed = true;
+    },
   };
 }
 

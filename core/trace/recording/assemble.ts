@@ -6,7 +6,7 @@ import type { Addresses } from './addresses.ts';
 import { restingStateOf, service, topStateOf, type Entry, type RecordBody } from './entry.ts';
 import { participantAt } from './roster.ts';
 import type { Disturbance, Selection } from './select.ts';
-import type { Period } from './track.ts';
+import type { Period } from './period.ts';
 
 interface Moment {
   atMs: number;

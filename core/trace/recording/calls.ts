@@ -11,6 +11,8 @@ export interface CallThread extends Thread {
   causes: Map<string, Entry>;
   /** The tries that are running, with their arrivals at the service. */
   tries: Map<string, Entry>;
+  /** The participant whose lock it was made under, which matters if the process has sessions with several names. */
+  name?: string | undefined;
 }
 
 /** A call is remembered for a moment after its end, while its outcome or cancellation passes through the other policies. */
@@ -53,9 +55,10 @@ export class Calls {
     if (this.#finished.size > mostFinished) this.#finished.delete(this.#finished.keys().next().value!);
   }
 
-  /** Ends every call, because its end will never be read. */
-  finishAll(atMs: number): void {
+  /** Ends every call, or those of one stack, because their ends will never be read. */
+  finishAll(atMs: number, stack?: number): void {
     for (const [call, { episode }] of this.#running) {
+      if (stack !== undefined && !call.startsWith(this.idOf(stack, ''))) continue;
       episode.endMs = atMs;
       this.finish(call);
     }

@@ -9,8 +9,10 @@ import type { ZnodeRecord } from '../record.ts';
 import type { Entry, Episode } from './entry.ts';
 import type { Ledger } from './ledger.ts';
 import { promptlyMs, type Lease } from './lease.ts';
+import { unlisted } from './line.ts';
 import type { ZnodeObservation } from './observation.ts';
-import type { Period, Track } from './track.ts';
+import type { Period } from './period.ts';
+import type { Track } from './track.ts';
 
 interface Change {
   entry: Entry;
@@ -23,6 +25,8 @@ interface Contender {
   episode: Episode;
   created: Change;
   deleted?: Change;
+  /** Whether the observer has reported it. */
+  isObserved?: boolean;
   owner?: string | undefined;
   zxid?: number | undefined;
   lease?: Lease | undefined;
@@ -61,12 +65,16 @@ export class Contenders {
       return created.heardMs === undefined && (deleted?.heardMs ?? Infinity) >= at;
     };
     const contender = this.#all.find((each) => each.path === path && isNews(each)) ?? this.#add(path, at);
+    contender.isObserved = true;
     contender.owner ??= owner;
     contender.zxid ??= zxid;
     contender.lease ??= this.#ledger.leaseOf(contender.owner);
     if (change === 'deleted') this.#delete(contender, at);
     else this.#date(contender.created, at);
-    if (change !== 'present') this.#hear(change === 'created' ? contender.created : contender.deleted!, at);
+    if (change !== 'present') return this.#hear(change === 'created' ? contender.created : contender.deleted!, at);
+    for (const other of this.#all)
+      if (sequenceOf(other.path) > sequenceOf(path) && (other.deleted?.entry.atMs ?? Infinity) >= at)
+        this.#date(contender.created, other.created.entry.atMs - justBeforeMs);
   }
 
   /** A client's request to create a znode, sent and answered at the ends of `asked`, has succeeded. */
@@ -87,11 +95,14 @@ export class Contenders {
     const atMs = asked.toMs - justBeforeMs;
     const paths = new Set(children.map((name) => `${this.#path}/${name}`).filter((path) => sequenceOf(path) >= 0));
     const newest = isCurrent ? Infinity : [...paths].reduce((most, path) => Math.max(most, sequenceOf(path)), -1);
+    // The recorder hides the names that aren't a lock's.
+    const wouldBeListed = (path: string) =>
+      sequenceOf(path) < newest && (!children.includes(unlisted) || /(lock__|-lock-)\d{10}$/.test(path));
     const latest = new Map<string, Contender>();
     for (const contender of this.#all) {
       const { path, created } = contender;
       if (paths.has(path)) latest.set(path, contender);
-      else if (sequenceOf(path) < newest && created.entry.atMs <= asked.fromMs) this.#delete(contender, atMs);
+      else if (wouldBeListed(path) && created.entry.atMs <= asked.fromMs) this.#delete(contender, atMs);
     }
     // A znode is older than those behind it in the line.
     let createdByMs = atMs;
@@ -126,6 +137,15 @@ export class Contenders {
         deleted.entry.body = { kind: 'znode', change: 'deleted', path, zxid: 0, owner, why: this.#whyGone(contender) };
       return lease?.connected ?? [];
     });
+  }
+
+  /** @returns the lives of the znodes that only clients have seen. The observer may lack permission, or watch another server. */
+  unobserved(nowMs: number): Period[] {
+    return this.#all
+      .filter(
+        ({ isObserved, episode, created }) => !isObserved && episode.isKept && created.entry.atMs < nowMs - promptlyMs,
+      )
+      .map(({ created, deleted }) => ({ fromMs: created.entry.atMs, toMs: deleted?.entry.atMs ?? Infinity }));
   }
 
   #whyGone({ deleted, release, lease }: Contender): NonNullable<ZnodeRecord['why']> {

@@ -2,7 +2,7 @@
 
 import type { Entry } from './entry.ts';
 import type { ProcessLife } from './process-life.ts';
-import type { Period } from './track.ts';
+import type { Period } from './period.ts';
 
 /** A request takes effect within this time, or else something else may have caused what followed. */
 export const promptlyMs = 1000;

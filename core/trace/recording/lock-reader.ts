@@ -97,17 +97,17 @@ export class LockReader implements MachineReader {
     if (!this.#scribe.isTaken(place)) this.#scribe.writeStep(this.threadAt(step.at), place, step);
   }
 
-  /** `withLock` checks its znode by feigning a lost connection. It has no doubt, unless the check goes unanswered. */
+  /** `withLock` checks its znode by feigning a lost connection. That gives it no reason for doubt. */
   #withoutFeint(step: RecordedStep): RecordedStep | undefined {
     const from = this.state;
     if (!step.isCheck || !from?.startsWith('held')) return { ...step, from: step.from === null ? null : from };
     if (step.from?.startsWith('held') && step.to.startsWith('doubtful')) return undefined;
-    const isUnanswered = step.from === 'doubtful.verifying' && step.to === 'doubtful.silent';
+
     return {
       ...step,
       event: step.event.type === 'connected' ? { type: 'check' } : step.event,
       from,
-      to: step.to.startsWith('doubtful') && !isUnanswered ? from : step.to,
+      to: step.to.startsWith('doubtful') ? from : step.to,
       effects: step.effects.filter(({ type }) => type !== 'held'),
     };
   }

@@ -37,6 +37,10 @@ export class Locks {
     return this.#byPath.get(path);
   }
 
+  get all(): LockHistory[] {
+    return this.#byTurns();
+  }
+
   use(path: string, atMs: number): LockHistory {
     let lock = this.#byPath.get(path);
     if (!lock) {

@@ -67,12 +67,14 @@ export class Scribe {
 
   /** @returns the place with the lowest index that is free. */
   take(place: Omit<Place, 'index' | 'process'>): Place {
-    const group = `${place.name} ${place.key}`;
+    const [firstName] = this.process.participants.values();
+    const name = place.name === firstName ? undefined : place.name;
+    const group = `${name} ${place.key}`;
     const taken = this.#taken.get(group) ?? new Set();
     let index = 0;
     while (taken.has(index)) index++;
     this.#taken.set(group, taken.add(index));
-    return { ...place, process: this.process, index };
+    return { ...place, name, process: this.process, index };
   }
 
   isTaken({ name, key, index }: Place): boolean {

@@ -18,6 +18,7 @@ import { Scribe } from './machine-reader.ts';
 import type { Observation } from './observation.ts';
 import { ProcessLife, type ProcessStatus } from './process-life.ts';
 import { ProcessReader } from './process-reader.ts';
+import { participantAt } from './roster.ts';
 import { select } from './select.ts';
 
 export interface TraceQuery {
@@ -27,6 +28,8 @@ export interface TraceQuery {
   fromMs?: number | undefined;
   /** Adds the HTTP requests that the processes sent. */
   withRequests?: boolean | undefined;
+  /** Adds the records of the other locks. */
+  everyLock?: boolean | undefined;
 }
 
 export class Merger {
@@ -86,9 +89,15 @@ export class Merger {
     if (sequenceOf(path) >= 0) this.#locks.use(parentOf(path), at).contenders.observe(observation);
   }
 
-  trace(nowMs: number, { path, fromMs = -Infinity, withRequests = false }: TraceQuery = {}): Trace {
+  /** @returns the participants whose processes haven't ended. */
+  running(): string[] {
+    return Array.from(this.#readers.values(), ({ life }) => participantAt({ process: life, name: undefined }));
+  }
+
+  trace(nowMs: number, { path, fromMs = -Infinity, withRequests = false, everyLock }: TraceQuery = {}): Trace {
     const lock = this.#locks.choose(path);
-    const selection = select(this.#ledger, this.#locks.get(lock ?? ''), fromMs, withRequests);
+    const locks = everyLock ? this.#locks.all : [this.#locks.get(lock ?? '') ?? []].flat();
+    const selection = select(this.#ledger, { locks, period: { fromMs, toMs: nowMs }, withRequests });
     const { entries, requests, processes, completeMs } = selection;
     const startMs = fromMs > -Infinity ? fromMs : this.#firstLineMs;
     // Time 0 is the first line, so the times in successive traces agree. Whatever the observer saw earlier is there from the start.

@@ -1,6 +1,6 @@
 /** When the server was being observed. */
 
-import type { Period } from './track.ts';
+import { union, type Period } from './period.ts';
 
 /** The observer is expected to run more often than this. */
 const stalledMs = 700;
@@ -43,13 +43,7 @@ export class ObserverLog {
   }
 
   #miss(fromMs: number, toMs: number): void {
-    const gap = { fromMs, toMs };
-    while (this.#gaps.length > 0 && this.#gaps.at(-1)!.toMs >= gap.fromMs) {
-      const last = this.#gaps.pop()!;
-      gap.fromMs = Math.min(gap.fromMs, last.fromMs);
-      gap.toMs = Math.max(gap.toMs, last.toMs);
-    }
-    this.#gaps.push(gap);
+    this.#gaps = union([...this.#gaps, { fromMs, toMs }]);
     if (this.#gaps.length > mostGaps) this.#gaps.splice(0, 2, { fromMs: -Infinity, toMs: this.#gaps[1]!.toMs });
   }
 }

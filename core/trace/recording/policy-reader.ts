@@ -40,7 +40,8 @@ export class PolicyReader implements MachineReader {
     const effects = line.effects.map((effect) => this.#withUniqueId(effect));
     const call = textOf(event, 'call');
     const thread = call === undefined ? this.#call : this.#calls.threadOf(call, event.type === 'call');
-    const place = this.#shared ?? (this.#place ??= this.#scribe.take(this.#kind));
+    if (this.#shared) this.#shared.name ??= thread?.name;
+    const place = this.#shared ?? (this.#place ??= this.#scribe.take({ ...this.#kind, name: thread?.name }));
     const cause = thread && (this.#calls.answer(thread, at, event) ?? thread.causes.get(keyOf(event)));
     thread?.causes.delete(keyOf(event));
     const step = { ...line, event, effects };

@@ -2,7 +2,7 @@
 
 import type { RecordingGap } from '../record.ts';
 import { beatMs } from './line.ts';
-import type { Period } from './track.ts';
+import type { Period } from './period.ts';
 
 /** A process that misses this many milliseconds of beats wasn't running. */
 const frozenMs = 4 * beatMs;

@@ -4,14 +4,14 @@ import type { Typed } from '../record.ts';
 import { Calls } from './calls.ts';
 import { CompanionReader } from './companion-reader.ts';
 import { restingStateOf } from './entry.ts';
-import type { Line, MachineLine, RequestLine, StepLine } from './line.ts';
+import type { CallLine, Line, MachineLine, RequestLine, StepLine } from './line.ts';
 import { LockReader } from './lock-reader.ts';
 import { briefThread, type MachineReader, type Scribe } from './machine-reader.ts';
 import { PolicyReader } from './policy-reader.ts';
 import type { ProcessLife } from './process-life.ts';
 import { SessionReader } from './session-reader.ts';
 
-/** Beyond this number, the oldest machines that are at rest are forgotten. */
+/** Beyond this number, the machines that have been at rest for longest are forgotten. */
 const mostMachines = 2000;
 
 export class ProcessReader {
@@ -51,8 +51,9 @@ export class ProcessReader {
       case 'exit':
         this.life.end = { type: 'exit', atMs: line.at };
         return;
-      case 'beat':
       case 'call':
+        return this.#call(line);
+      case 'beat':
         return;
     }
   }
@@ -66,8 +67,11 @@ export class ProcessReader {
 
   #step(line: StepLine): void {
     const machine = this.#machines.get(line.id);
-    if (machine) machine.step(line);
-    else this.life.dropped(line.at, line.at);
+    if (!machine) return this.life.dropped(line.at, line.at);
+    machine.step(line);
+    // The machines stay in the order of their last use.
+    this.#machines.delete(line.id);
+    this.#machines.set(line.id, machine);
   }
 
   #declare(line: MachineLine): void {
@@ -86,6 +90,8 @@ export class ProcessReader {
   }
 
   #readerFor(line: MachineLine): MachineReader {
+    const continued = this.#machines.get(line.continues);
+    if (continued instanceof SessionReader) continued.isContinued = true;
     if (line.machine === 'session') return new SessionReader(this.#scribe, line);
     if (line.stack !== undefined) return new PolicyReader(this.#scribe, this.#calls, line);
     const lock = this.#lockAt(line.lock);
@@ -102,10 +108,16 @@ export class ProcessReader {
 
   #stop(id: number, at: number): void {
     const machine = this.#machines.get(id);
+    // A closed session is remembered, because a lock may still be declared with it.
     if (machine instanceof SessionReader) return machine.stop(at);
+    if (machine instanceof PolicyReader) this.#calls.finishAll(at, machine.declared.stack);
     if (machine?.isAtRest === false)
       machine.step({ at, event: { type: 'stop' }, from: machine.state, to: 'idle', effects: [] });
     this.#machines.delete(id);
+  }
+
+  #call({ stack, call, lock }: CallLine): void {
+    this.#calls.threadOf(this.#calls.idOf(stack, call), true).name = this.#lockAt(lock)?.place?.name;
   }
 
   #request({ at, port, lock, within }: RequestLine): void {
@@ -137,8 +149,7 @@ export class ProcessReader {
   #forgetOldest(): void {
     for (const [id, machine] of this.#machines) {
       if (this.#machines.size <= mostMachines / 2) break;
-      const isShared = machine instanceof PolicyReader && machine.declared.machine === 'breaker';
-      if (machine.isAtRest && (!isShared || this.#machines.size > mostMachines)) this.#machines.delete(id);
+      if (machine.isAtRest) this.#machines.delete(id);
     }
     this.#forgetsAt = this.#machines.size + mostMachines / 2;
   }

@@ -6,7 +6,8 @@ import type { Ledger } from './ledger.ts';
 import type { LockHistory } from './locks.ts';
 import type { ProcessLife } from './process-life.ts';
 import { participantAt } from './roster.ts';
-import type { Excerpt, Period } from './track.ts';
+import { union, type Period } from './period.ts';
+import type { Excerpt } from './track.ts';
 
 /** A fault or a gap, on the host's clock. It lasts to the end if `toMs` is Infinity. */
 export interface Disturbance extends Period {
@@ -26,20 +27,24 @@ export interface Selection {
   completeMs: number;
 }
 
-export function select(
-  ledger: Ledger,
-  lock: LockHistory | undefined,
-  fromMs: number,
-  withRequests: boolean,
-): Selection {
-  const calls = ledger.calls.excerpt(fromMs);
-  const turns = lock?.track.excerpt(fromMs) ?? { entries: [], lastSteps: [], gaps: [] };
-  const ofSessions = [ledger.sessions.excerpt(fromMs), ledger.messages.excerpt(fromMs)];
-  const requests = withRequests ? ledger.requests.excerpt(fromMs).entries : [];
+export interface Wanted {
+  locks: readonly LockHistory[];
+  period: Period;
+  withRequests: boolean;
+}
 
-  const entries = new Set([...calls.entries, ...turns.entries.filter(({ place }) => place || ledger.observer.exists)]);
-  for (const connected of lock?.contenders.describe(entries) ?? []) entries.add(connected);
-  const lastSteps = [calls, turns, ...ofSessions].flatMap((excerpt) => excerpt.lastSteps);
+export function select(ledger: Ledger, { locks, period, withRequests }: Wanted): Selection {
+  const { fromMs } = period;
+  const { observer } = ledger;
+  const calls = ledger.calls.excerpt(fromMs);
+  const ofLocks = locks.map(({ track }) => track.excerpt(fromMs));
+  const ofSessions = [ledger.sessions.excerpt(fromMs), ledger.messages.excerpt(fromMs)];
+  const requests = withRequests ? ledger.requests.excerpt(fromMs) : { entries: [], lastSteps: [], gaps: [] };
+
+  const turns = ofLocks.flatMap(({ entries }) => entries).filter(({ place }) => place || observer.exists);
+  const entries = new Set([...calls.entries, ...turns]);
+  for (const connected of locks.flatMap(({ contenders }) => contenders.describe(entries))) entries.add(connected);
+  const lastSteps = [calls, ...ofLocks, ...ofSessions].flatMap((excerpt) => excerpt.lastSteps);
   const sessions = new Set([...entries, ...lastSteps].map(({ place }) => place?.session));
   for (const entry of ofSessions.flatMap((excerpt) => excerpt.entries)) {
     const { servesLock, session } = entry.place!;
@@ -51,17 +56,22 @@ export function select(
 
   const onlyForState = new Set(lastSteps.filter((entry) => !entries.has(entry)));
   const all = [...entries, ...onlyForState];
-  const processes = processesAmong([...all, ...requests]);
+  const processes = processesAmong([...all, ...requests.entries]);
+  const unobserved = observer.exists ? locks.flatMap(({ contenders }) => contenders.unobserved(period.toMs)) : [];
   const disturbances = [
     ...[...processes].flatMap(([participant, lives]) => lives.flatMap((life) => disturbancesOf(participant, life))),
-    ...calls.gaps.map((period) => gap(period, 'calls', 'trimmed')),
-    ...turns.gaps.map((period) => gap(period, 'lock', 'trimmed')),
-    ...ofSessions.flatMap(({ gaps }) => gaps.map((period) => gap(period, 'sessions', 'trimmed'))),
-    ...ledger.observer.gaps.map((period) => gap(period, 'server', 'unobserved')),
+    ...trimmed([calls, requests], 'calls'),
+    ...trimmed(ofLocks, 'lock'),
+    ...trimmed(ofSessions, 'sessions'),
+    ...union([...observer.gaps, ...unobserved]).map((each) => gap(each, 'server', 'unobserved')),
   ];
-  const stories = [calls, turns].filter(({ entries }) => entries.length > 0);
+  const stories = [calls, ...ofLocks].filter(({ entries }) => entries.length > 0);
   const completeMs = Math.min(...(stories.length > 0 ? stories : ofSessions).map(firstCompleteMs));
-  return { entries: all, lastSteps: onlyForState, requests, disturbances, processes, completeMs };
+  return { entries: all, lastSteps: onlyForState, requests: requests.entries, disturbances, processes, completeMs };
+}
+
+function trimmed(excerpts: readonly Excerpt[], of: RecordingGap['of']): Disturbance[] {
+  return union(excerpts.flatMap(({ gaps }) => gaps)).map((period) => gap(period, of, 'trimmed'));
 }
 
 function firstCompleteMs({ gaps: [first] }: Excerpt): number {

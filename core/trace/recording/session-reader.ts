@@ -26,6 +26,8 @@ export class SessionReader implements MachineReader {
   readonly place: Place;
   readonly chroot: string;
   state: string | null = null;
+  /** Whether another machine keeps its session open. */
+  isContinued = false;
   /** The turn that is under way at each lock, which the requests about that lock belong to. */
   readonly turns = new Map<string, Thread>();
   readonly #scribe: Scribe;
@@ -94,7 +96,7 @@ export class SessionReader implements MachineReader {
 
   /** A session that is stopped while it is connected asks the server to close it. */
   stop(atMs: number): void {
-    if (this.#lease && this.state?.startsWith('connected')) {
+    if (this.#lease && !this.isContinued && this.state?.startsWith('connected')) {
       this.#lease.closeAskedMs ??= atMs;
       this.#lease.sent(atMs);
     }

@@ -7,11 +7,7 @@
 
 import { restingStateOf, slotOf, topStateOf, type Entry, type Episode } from './entry.ts';
 import type { Landmarks } from './landmarks.ts';
-
-export interface Period {
-  fromMs: number;
-  toMs: number;
-}
+import type { Period } from './period.ts';
 
 interface TrimmedPeriod extends Period {
   lastSteps: Entry[];
