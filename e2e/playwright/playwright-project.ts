@@ -1,8 +1,8 @@
 /** Runs a copy of a Playwright project as its user would. */
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { JSONReport, JSONReportSuite, JSONReportTestResult } from 'playwright/types/testReporter';
 import { lastingPort, lastingPorts } from '../servers/free-port.ts';
@@ -38,7 +38,7 @@ export async function runPlaywright(folder: string, args: string[], env: object 
 
 /**
  * Runs a folder of e2e/fixtures/playwright against this checkout's build, with a shared ensemble at `$ZOO_SERVER`
- * and a free port in `$SERVICE_PORT`.
+ * and a free port in `$SERVICE_PORT`. A folder with a configuration of its own gets five ports from `$FIRST_PORT` on instead.
  *
  * @param use the options of its configuration.
  */
@@ -51,7 +51,11 @@ export async function runFixtureProject(
   cpSync(join(root, 'e2e/fixtures/playwright', name), folder, { recursive: true });
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(root, join(folder, 'node_modules/zootrope'));
-  symlinkSync(join(root, 'node_modules/playwright'), join(folder, 'node_modules/playwright'));
+  for (const each of ['playwright', 'xstate'])
+    symlinkSync(join(root, 'node_modules', each), join(folder, 'node_modules', each));
+  const remove = (): void => rmSync(folder, { recursive: true });
+  if (existsSync(join(folder, 'playwright.config.mjs')))
+    return { results: await runPlaywright(folder, [], { FIRST_PORT: await lastingPorts(5) }), remove };
   const port = await lastingPort();
   const server = `http://127.0.0.1:${port}`;
   const command = `node node_modules/zootrope/dist/core/node/cli.js serve --port 0 --control ${port}`;
@@ -63,7 +67,13 @@ export async function runFixtureProject(
   };
   writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
   const results = await runPlaywright(folder, [], { ZOO_SERVER: server, SERVICE_PORT: await lastingPort() });
-  return { results, remove: () => rmSync(folder, { recursive: true }) };
+  return { results, remove };
+}
+
+/** @param path of an attached figure. @returns the SVG that is saved beside it, whose text can be read. */
+export function figureOf(path: string): string {
+  const name = /zootrope(-service)?-figure/.exec(basename(path))![0];
+  return readFileSync(join(dirname(path), '..', `${name}.svg`), 'utf8');
 }
 
 function resultsIn({ specs, suites = [] }: JSONReportSuite): TitledResult[] {

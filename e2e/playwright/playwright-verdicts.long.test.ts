@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { runFixtureProject, type TitledResult } from './playwright-project.ts';
+import { figureOf, runFixtureProject, type TitledResult } from './playwright-project.ts';
 
 let results: TitledResult[] = [];
 
@@ -92,7 +91,7 @@ test.each([
 
 test('the picture shows who sent each request', () => {
   const { path } = resultOf('beside a rival, as ana').attachments.find(({ name }) => name === 'zootrope-figure')!;
-  expect(readFileSync(path!, 'utf8')).toMatch(
+  expect(figureOf(path!)).toMatch(
     /<title>ana sent POST \/charges after losing \/lock.*bo to Api: POST \/charges\b.*ana to Api: POST \/charges without/s,
   );
 });

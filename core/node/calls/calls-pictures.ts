@@ -28,7 +28,7 @@ import { markupOf } from '../../pictures/shapes/svg.ts';
 import type { Timeline } from '../../pictures/timeline/timeline.ts';
 import { summaryOf } from '../../text/verdict.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
-import { stepsPage } from '../serve/trial/trial-steps.ts';
+import { stepsPage } from '../docs/steps-page.ts';
 import { staticView } from '../views/static-view.ts';
 
 /** The service's steps, merged with what else is known of its callers. */
@@ -75,7 +75,9 @@ export function callsPicture(played: SeenRun, story: CallsStory, failure: string
   const claims = captionsOf(played, failure)
     .filter((text) => text !== title)
     .map((text, at): SequenceOutcome => ({ text, look: at === 0 ? 'harm' : 'plain' }));
-  return markupOf(svgFile(sequenceDrawings({ ...sequence, claims })('wide'), { title, heading: title, theme: 'light' }));
+  return markupOf(
+    svgFile(sequenceDrawings({ ...sequence, claims })('wide'), { title, heading: title, theme: 'light' }),
+  );
 }
 
 function titleOf(played: TextRun): string {
@@ -105,9 +107,9 @@ function diagramOf(
   const service = { id: serviceColumn, name: serviceNamesOf(played).alone };
   // The service stands among its callers, so that few arrows cross another lifeline.
   const columns = callers.toSpliced(Math.ceil(callers.length / 2), 0, service);
-  const placeOf = (atMs: number): number => {
-    const last = rows.findLastIndex((row) => row.atMs <= atMs);
-    return rows[last]?.atMs === atMs ? last : last + 0.5;
+  const placeOf = (column: string, atMs: number): number => {
+    const own = rows.findLastIndex((row) => row.atMs === atMs && columnsOf(row).includes(column));
+    return own >= 0 ? own : rows.findLastIndex((row) => row.atMs <= atMs) + 0.5;
   };
   const requests = [...groupBy(steps, ({ request }) => request)].flatMap(([request, own]): CallsStory['spans'] => {
     const { row } = own[0]!;
@@ -115,7 +117,12 @@ function diagramOf(
     return hasArrived ? [{ column: serviceColumn, look: 'works', fromMs: row.atMs, toMs: own.at(-1)!.row.atMs }] : [];
   });
   const periods = [...spans, ...requests]
-    .map(({ column, look, fromMs, toMs }) => ({ column, look, from: placeOf(fromMs), to: placeOf(toMs) }))
+    .map(({ column, look, fromMs, toMs }) => ({
+      column,
+      look,
+      from: placeOf(column, fromMs),
+      to: placeOf(column, toMs),
+    }))
     .filter(({ column, from, to }) => from < to && columns.some(({ id }) => id === column));
   const omitted = [
     ...(played.setup!.offsetMs === undefined ? [] : ['Times count from the start of the test.']),

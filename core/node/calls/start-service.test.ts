@@ -60,6 +60,26 @@ test.each([
   expect(await verdict()).toMatchObject({ status: 'unknown', why: expect.stringContaining(why) as string });
 });
 
+test('a caller that hangs up is not said to time out or to retry', async () => {
+  const { url, fault, requests, verdict } = await started(
+    'billing pays the bank. the bank takes 1 ms. expect 1 charge',
+  );
+  const pause = await fault('pause the bank');
+  const abort = new AbortController();
+  const first = fetch(url, { method: 'POST', signal: abort.signal }).catch(() => {});
+  await expect.poll(() => requests().length).toBe(1);
+  abort.abort();
+  await first;
+  await expect.poll(async () => (await verdict()).story).toContain('Billing hangs up on request 1');
+  await pause.heal();
+  await fetch(url, { method: 'POST' });
+  const { status, story, figure } = await verdict();
+  expect(status).toBe('broken');
+  expect(story).toMatch(/^The bank was sent 2 requests\..*Harm: the bank charges again for request 2/s);
+  expect(figure()).toContain('Hangs up after');
+  expect(story + figure()).not.toMatch(/times out|s timeout|backs off|\btry \d|Billing calls the bank\./i);
+});
+
 test('a bad text or option is refused', async () => {
   await expect(startService('shop pays the bank, tries 3 times')).rejects.toThrow('Your code decides');
   await expect(startService('shop pays the bank', { port: -1 })).rejects.toThrow('port must be');

@@ -5,9 +5,13 @@ import type { ServiceHost } from '../calls/service-host.ts';
 import { checksOf, type TestEnsembleOptions } from '../serve/ensemble-options.ts';
 import type { OpenEnsemble } from '../serve/start-ensemble.ts';
 import { readClaim } from '../serve/trial/claim.ts';
+import type { CallSender } from '../serve/trial/test-context.ts';
 import { socketOwners } from '../wire/socket-owners.ts';
 
-export type ServiceListener = Pick<ServiceHost, 'onRequest' | 'onPort'>;
+export interface ServiceListener extends Pick<ServiceHost, 'onRequest' | 'onPort'> {
+  /** @returns undefined unless a check of requests has judged it, and knows its sender. */
+  senderOf(request: IncomingMessage): CallSender | undefined;
+}
 
 export interface RequestForwarder extends ServiceListener {
   /** Whether a check is about requests. */
@@ -23,6 +27,7 @@ export function requestForwarder(ensemble: OpenEnsemble, options: TestEnsembleOp
   const checks = checksOf(options).map((text) => readClaim(text, true));
   const isJudged = checks.some(({ method }) => method);
   const senders = new WeakMap<Socket, number | undefined>();
+  const identified = new WeakMap<IncomingMessage, CallSender | undefined>();
   const open = new Map<ServerResponse, string>();
   let isDown = false;
   let hasEnded = false;
@@ -39,16 +44,14 @@ export function requestForwarder(ensemble: OpenEnsemble, options: TestEnsembleOp
     if (isJudged && !hasEnded) void inOrder(() => ensemble.serviceChanged(state));
   }
 
-  function onRequest(
-    { method = 'GET', url = '/', headers, socket }: IncomingMessage,
-    response: ServerResponse,
-  ): Promise<void> | undefined {
+  function onRequest(request: IncomingMessage, response: ServerResponse): Promise<void> | undefined {
+    const { method = 'GET', url = '/', headers, socket } = request;
     if (checks.length === 0 || (!isJudged && /^(GET|HEAD)$/.test(method))) return undefined;
     if (isJudged && !senders.has(socket)) senders.set(socket, socketOwners([socket])[0]);
     const client = headers['zootrope-client']?.toString();
     const pid = senders.get(socket);
     const call = { method, path: pathOf(url), client, pid, isFromTest: pid === process.pid };
-    const judged = inOrder(() => ensemble.called(call));
+    const judged = inOrder(async () => void identified.set(request, await ensemble.called(call)));
     if (!isJudged) return undefined;
     open.set(response, `${method} ${call.path}`);
     reportState();
@@ -62,6 +65,7 @@ export function requestForwarder(ensemble: OpenEnsemble, options: TestEnsembleOp
   return {
     isJudged,
     onRequest,
+    senderOf: (request) => (isJudged ? identified.get(request) : undefined),
     onPort(isOpen) {
       if (isDown === !isOpen) return;
       isDown = !isOpen;

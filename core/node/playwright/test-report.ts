@@ -1,21 +1,24 @@
 /** Collects the results of a Playwright test's fixtures, and attaches them if the test fails. */
 import { writeFile } from 'node:fs/promises';
-import { parse } from 'node:path';
+import type { IncomingMessage } from 'node:http';
 import { stripVTControlCharacters } from 'node:util';
 import type { TestInfo } from 'playwright/test';
+import type { SeenRun } from '../../authoring/language/own-code/seen-steps.ts';
 import { withoutCredentials } from '../../text/credentials.ts';
 import type { CallsResult } from '../calls/result.ts';
-import type { HostedRun } from '../calls/calls-pictures.ts';
 import type { ServiceHost } from '../calls/service-host.ts';
 import type { TestVerdict } from '../serve/trial/outcome.ts';
-import type { TestContext, TrialReport } from '../serve/trial/test-context.ts';
+import type { TestContext, TrialHistory, TrialReport } from '../serve/trial/test-context.ts';
+import { preciseDateMs } from '../wire/date-ms.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
 import type { ServiceListener } from './forward-requests.ts';
+import type { Arrival, TestStory } from './test-story.ts';
 
 interface ZooResult {
   verdict: TestVerdict;
   /** Why it fails the test, if it does. */
   failure: string | undefined;
+  history: (startedAtMs: number) => Promise<TrialHistory>;
   draw: (context: TestContext) => Promise<TrialReport>;
 }
 
@@ -28,34 +31,38 @@ interface Results {
   zoo?: ZooResult;
   service?: ServiceResult;
   /** The run behind the service's verdict. */
-  played?: HostedRun;
+  played?: SeenRun;
+  /** By the request's id. */
+  arrivals: Map<string, Arrival>;
   /** The result that failed a test which had passed until then. */
   cause?: ZooResult | ServiceResult;
 }
 
-type Pictures = Pick<TrialReport, 'svg' | 'html'>;
-
 export interface TestReport extends ServiceHost {
   /** Lets an ensemble's checks see the requests to the service. */
   forwardRequests(to: ServiceListener | undefined): void;
-  /** @throws if the result fails the test. */
-  addZoo(result: ZooResult): void;
-  /** @throws if the result fails the test. */
-  addService(result: ServiceResult): void;
+  /** Rejects if the result fails the test. */
+  addZoo(result: ZooResult): Promise<void>;
+  /** Rejects if the result fails the test. */
+  addService(result: ServiceResult): Promise<void>;
   /** Call it after the last result. Does nothing unless the test has failed. */
   attach(): Promise<void>;
 }
 
 /** @param startedAtMs zero on the test's clock, in milliseconds since 1970. */
 export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now()): TestReport {
-  const results: Results = {};
+  const results: Results = { arrivals: new Map() };
+  const arriving = new WeakMap<IncomingMessage, Arrival>();
   let listener: ServiceListener | undefined;
-  function add(type: string, result: ZooResult | ServiceResult): void {
+  async function add(type: string, result: ZooResult | ServiceResult): Promise<void> {
     if (result.failure === undefined) return;
     if (testInfo.status === 'passed') results.cause = result;
     const { verdict, failure } = result;
     // A test that failed early leaves things untested, which is no further error.
-    if (results.cause || verdict.status === 'broken') fail(failure, 'story' in verdict ? verdict.story : '');
+    if (results.cause || verdict.status === 'broken') {
+      const hasStory = result === results.service || results.arrivals.size > 0;
+      fail(failure, (hasStory && (await storyOf(results, startedAtMs))?.text) || '');
+    }
     testInfo.annotations.push({ type, description: withVisibleControls(wrapped(failure)) });
   }
   return {
@@ -63,18 +70,24 @@ export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now())
     forwardRequests(to) {
       listener = to;
     },
-    onRequest: (request, response) => listener?.onRequest(request, response),
+    onRequest(request, response) {
+      arriving.set(request, { atMs: preciseDateMs() - startedAtMs, port: request.socket.remotePort });
+      return listener?.onRequest(request, response);
+    },
+    onAdmitted(request, id) {
+      results.arrivals.set(id, { ...arriving.get(request)!, sender: listener?.senderOf(request) });
+    },
     onPort: (isOpen) => listener?.onPort(isOpen),
     onJudged(played) {
       results.played = played;
     },
     addZoo(result) {
       results.zoo = result;
-      add('zootrope', result);
+      return add('zootrope', result);
     },
     addService(result) {
       results.service = result;
-      add('zootrope-service', result);
+      return add('zootrope-service', result);
     },
     async attach() {
       if (testInfo.status !== 'passed' && testInfo.status !== 'skipped')
@@ -83,17 +96,23 @@ export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now())
   };
 }
 
+/** @returns undefined if the test has no service. */
+async function storyOf({ zoo, played, arrivals }: Results, startedAtMs: number): Promise<TestStory | undefined> {
+  if (!played) return undefined;
+  // Loaded on demand: a test that passes reads no recording.
+  const { testStory } = await import('./test-story.ts');
+  // The ensemble's process may be gone, which the attachments report.
+  const history = await zoo?.history(startedAtMs).catch(() => undefined);
+  return testStory(played, arrivals, history ?? { holdings: [], notes: [] }, startedAtMs);
+}
+
 /** Each picture also shows the main events of the other. */
-async function attachAll(
-  testInfo: TestInfo,
-  { zoo, service, played, cause }: Results,
-  startedAtMs: number,
-): Promise<void> {
+async function attachAll(testInfo: TestInfo, results: Results, startedAtMs: number): Promise<void> {
+  const { zoo, service, cause } = results;
   const failureBeside = (result: object) => (result === cause ? undefined : failureOf(testInfo));
-  // Loaded on demand: a test without a service doesn't need the language.
-  const calls = service && (await import('../calls/calls-pictures.ts'));
+  const story = service && (await storyOf(results, startedAtMs));
   const drawn = await zoo
-    ?.draw({ startedAtMs, failure: failureBeside(zoo), service: calls?.serviceEvents(played!) })
+    ?.draw({ startedAtMs, failure: failureBeside(zoo), service: story?.service, theme: 'light' })
     .catch((error: unknown) => {
       // Its process may be gone. The verdicts and the service's pictures still help.
       testInfo.annotations.push({
@@ -102,16 +121,12 @@ async function attachAll(
       });
       return undefined;
     });
-  const runs: { prefix: string; result: ZooResult | ServiceResult; pictures: Pictures }[] = [];
+  const runs: { prefix: string; result: ZooResult | ServiceResult; pictures: TrialReport }[] = [];
   if (zoo) runs.push({ prefix: 'zootrope', result: zoo, pictures: drawn ?? {} });
-  if (calls) {
-    const notes = drawn?.notes ?? [];
-    const svg = calls.callsPicture(played!, notes, failureBeside(service));
-    runs.push({
-      prefix: 'zootrope-service',
-      result: service,
-      pictures: { svg, html: calls.callsPage(played!, notes, failureBeside(service)) },
-    });
+  if (service && story) {
+    const { callsPage, callsPicture } = await import('../calls/calls-pictures.ts');
+    const [svg, html] = [callsPicture, callsPage].map((draw) => draw(story.played, story, failureBeside(service)));
+    runs.push({ prefix: 'zootrope-service', result: service, pictures: { svg, html } });
   }
   runs.sort((a, b) => rankOf(a.result, cause) - rankOf(b.result, cause));
   for (const { prefix, result, pictures } of runs) await attachRun(testInfo, prefix, result.verdict, pictures);
@@ -153,19 +168,27 @@ function wrapped(text: string): string {
   return text.replace(/(?=.{91})(.{1,90}) /g, '$1\n  ');
 }
 
-async function attachRun(testInfo: TestInfo, prefix: string, verdict: object, { svg, html }: Pictures): Promise<void> {
+async function attachRun(
+  testInfo: TestInfo,
+  prefix: string,
+  verdict: object,
+  { svg, html }: TrialReport,
+): Promise<void> {
   await testInfo.attach(`${prefix}-verdict`, {
     body: JSON.stringify(verdict, null, 2),
     contentType: 'application/json',
   });
-  for (const [file, contentType, text] of [
-    [`${prefix}-figure.svg`, 'image/svg+xml', svg],
-    [`${prefix}-run.html`, 'text/html', html],
-  ] as const) {
-    if (text === undefined) continue;
-    // As a file, so that reporters for the terminal print its path.
-    const path = testInfo.outputPath(file);
-    await writeFile(path, text);
-    await testInfo.attach(parse(file).name, { path, contentType });
+  // As files, so that reporters for the terminal print their paths.
+  const save = async (file: string, content: string | Uint8Array): Promise<string> => {
+    await writeFile(testInfo.outputPath(file), content);
+    return testInfo.outputPath(file);
+  };
+  if (svg !== undefined) {
+    const name = `${prefix}-figure`;
+    const vector = { path: await save(`${name}.svg`, svg), contentType: 'image/svg+xml' };
+    const png = await (await import('./figure-png.ts')).figurePng(svg);
+    await testInfo.attach(name, png ? { path: await save(`${name}.png`, png), contentType: 'image/png' } : vector);
   }
+  if (html !== undefined)
+    await testInfo.attach(`${prefix}-run`, { path: await save(`${prefix}-run.html`, html), contentType: 'text/html' });
 }

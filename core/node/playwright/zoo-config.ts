@@ -1,5 +1,7 @@
+import { rmSync } from 'node:fs';
 import * as v from 'valibot';
 import type { TestServiceOptions } from '../calls/service/test-service.ts';
+import { temporaryFolder } from '../recording/temporary-folder.ts';
 import { checksOf, ensembleEntries, wholeNumber, type TestEnsembleOptions } from '../serve/ensemble-options.ts';
 import { readClaim } from '../serve/trial/claim.ts';
 import { testSettings } from '../serve/trial/trial.ts';
@@ -39,12 +41,27 @@ const optionsSchema = strictOptions({
   tickTimeMs: ensembleEntries.tickTimeMs,
 } satisfies EntriesOf<ZooConfigOptions>);
 
-/** The parts of a Playwright configuration for an ensemble that all tests share. @throws if an option or a check is invalid. */
+/**
+ * Makes the processes that Playwright starts from here on record, for the stories of failed tests. Workers load the
+ * configuration again, but they have inherited the folder by then, so only the runner creates and removes it.
+ */
+function startRecording(): void {
+  if (process.env['ZOOTROPE_RECORD'] !== undefined) return;
+  const folder = (process.env['ZOOTROPE_RECORD'] = temporaryFolder());
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+}
+
+/**
+ * The parts of a Playwright configuration for an ensemble that all tests share. It also sets `ZOOTROPE_RECORD`.
+ *
+ * @throws if an option or a check is invalid.
+ */
 export function zooConfig(options: ZooConfigOptions = {}): ZooConfig {
   checkOptions(optionsSchema, options, 'zooConfig: options');
   const { service, port = 4181, servers = 1, tickTimeMs = testSettings.tickTimeMs } = options;
   const check = checksOf(options);
   for (const text of check) readClaim(text, true);
+  startRecording();
   const zooServer = `http://${loopbackAddress}:${port}`;
   const servicePort = port + 1;
   const serverPort = port + 2;

@@ -1,7 +1,5 @@
 /** A text's run of calls or payments, with a relay in place of each caller's policies. */
-import type { LaneOf } from '../../../pictures/timeline/run-view.ts';
 import type { Actors } from '../../../kernel/actor.ts';
-import { callRows } from '../../../pictures/timeline/lanes/overload.ts';
 import { requestsLane, withRequestArrows } from '../../../pictures/timeline/lanes/requests.ts';
 import { endpointCallMachine } from '../../../machines/calls/endpoint-call.ts';
 import { relayMachine } from '../../../machines/calls/relay.ts';
@@ -39,12 +37,8 @@ export function relaySetup(participants: Participants, { onDemand, untilMs }: Ow
     const [, called, ...others] = plain.lanes;
     setup.lanes = [...names.map(requestsLane), withRequestArrows(called!, service), ...others];
   } else if (onDemand) {
-    const [rows, ...others] = plain.lanes;
-    const fromOwnSources: LaneOf = (run) => {
-      const { id, name } = rows!(run)!;
-      return callRows(id, name, sources)(run);
-    };
-    setup.lanes = [fromOwnSources, ...others];
+    // Which requests make up a call is a guess over HTTP, so the lanes show requests.
+    setup.lanes = [...names.map(requestsLane), ...plain.lanes.slice(1)];
   }
   if (!calling || onDemand) return setup;
   const recorded = untilMs !== undefined && { forMs: untilMs, longestMs: untilMs };

@@ -12,7 +12,7 @@ import {
   shortKey,
   type OwnRequest,
 } from '../../../analysis/facts/requests.ts';
-import { recordsOfKind, type Step } from '../../../analysis/facts/steps.ts';
+import { recordsOfKind, stepsOn, type Step } from '../../../analysis/facts/steps.ts';
 import type { MessageRow, NoteRow, SequenceRow } from '../../../pictures/sequence/sequence.ts';
 import { counted } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
@@ -84,6 +84,7 @@ export function seenSteps(played: SeenRun): SeenStep[] {
   const numbers = new Map(requests.map(({ id }, at) => [id, at + 1]));
   const steps = [
     ...faults,
+    ...slowdownSteps(played),
     ...requests.flatMap((request) => requestSteps(request, numbers.get(request.id)!, losses.get(request.id), played)),
     ...chargeSteps(played, numbers),
   ].sort((a, b) => a.row.atMs - b.row.atMs || a.row.seqs[0] - b.row.seqs[0]);
@@ -91,6 +92,18 @@ export function seenSteps(played: SeenRun): SeenStep[] {
     ...step,
     row: { ...step.row, atMs: Math.max(0, step.row.atMs + (setup.offsetMs ?? 0)) },
   }));
+}
+
+/** A text's own setting takes effect at time 0, and is no event. */
+function slowdownSteps(played: TextRun): SeenStep[] {
+  const changes = stepsOn(played.run!.trace, 'slow').filter(({ atMs }) => atMs > 0);
+  // Each layer of the service is told.
+  return [...new Map(changes.map((step) => [step.atMs, step])).values()].flatMap(({ atMs, event }): SeenStep[] => {
+    const serviceMs = numberOf(event, 'serviceMs');
+    if (serviceMs === undefined) return [];
+    const text = `A call to ${serviceNamesOf(played).inSentence} now takes ${formatDuration(serviceMs)}`;
+    return [{ text, row: { is: 'note', atMs, seqs: [-1, -1], column: serviceColumn, look: 'fault', text } }];
+  });
 }
 
 function placeOf({ atMs, seq }: TraceRecord): Pick<SequenceRow, 'atMs' | 'seqs'> {

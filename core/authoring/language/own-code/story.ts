@@ -39,10 +39,7 @@ export function storyOf(played: TextRun): string {
     .map(({ atMs, says }) => storyLine(atMs, run.capitalize(says)));
   const hidden = lines.length - firstLines - lastLines;
   if (hidden > 1) lines.splice(firstLines, hidden, `           … ${counted(hidden, 'more lines')}`);
-  return [
-    totals(calls, run) + (calls.length > shown.length ? ' One of the calls:' : ''),
-    ...lines,
-  ].join('\n');
+  return [totals(calls, run) + (calls.length > shown.length ? ' One of the calls:' : ''), ...lines].join('\n');
 }
 
 export function storyLine(atMs: number, text: string): string {

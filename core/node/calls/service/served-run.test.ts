@@ -133,10 +133,11 @@ test.each([
 test.each([
   ['Bo', 'holds'],
   ['ana', 'broken'],
+  ['billing-1', 'unknown'],
   [undefined, 'unknown'],
 ])('with a request from %s, a claim about Bo is %s', (caller, status) => {
   const { send, verdict } = served('ana and bo call api. expect bo succeeds');
-  send({ caller });
+  send({ sender: caller });
   expect(verdict().status).toBe(status);
 });
 

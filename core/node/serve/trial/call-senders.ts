@@ -2,16 +2,19 @@
 import { socketOwners } from '../../wire/socket-owners.ts';
 import type { ClientNetwork } from '../client-network.ts';
 import type { SentCall } from './claim.ts';
-import type { ServiceCall } from './test-context.ts';
+import type { CallSender, ServiceCall } from './test-context.ts';
 import type { TransactionObserver } from './transaction-observer.ts';
 
 export interface CallSenders {
   /** Looks up the processes of the connected sessions, which can't be done once a session has ended. */
   noteSessions(network: ClientNetwork): void;
   identify(call: ServiceCall): SentCall;
+  /** @returns undefined if several clients could have sent it. */
+  senderOf(call: SentCall): CallSender | undefined;
 }
 
-export function callSenders({ sessions, nameOf }: TransactionObserver): CallSenders {
+export function callSenders(observer: TransactionObserver): CallSenders {
+  const { sessions, nameOf, isNamed } = observer;
   const processes = new Map<string, number | undefined>();
   return {
     noteSessions(network) {
@@ -19,6 +22,19 @@ export function callSenders({ sessions, nameOf }: TransactionObserver): CallSend
       for (const session of processes.keys()) if (!current.has(session)) processes.delete(session);
       const added = network.connections().filter(({ session }) => !processes.has(session));
       for (const [at, pid] of socketOwners(added).entries()) processes.set(added[at]!.session, pid);
+    },
+    senderOf(call) {
+      if (call.client !== undefined && !call.sessions.some((session) => nameOf(session) === call.client))
+        return undefined;
+      const owners = new Set(observer.queues().flatMap(({ ephemerals }) => ephemerals.map(({ session }) => session)));
+      // An app's process may keep a further session for other work, or open one without a name for each job.
+      const active = call.process === 'app' ? call.sessions.filter((session) => owners.has(session)) : [];
+      const candidates = active.length > 0 ? active : call.sessions;
+      const names = new Set(candidates.map(nameOf));
+      const isOneApp = call.process === 'app' && !candidates.some(isNamed);
+      if (names.size !== 1 && !isOneApp) return undefined;
+      const held = observer.contenders().filter(({ session, isHolder }) => isHolder && candidates.includes(session));
+      return { name: nameOf(held[0]?.session ?? candidates.at(-1)!), locks: held.map(({ lock }) => lock) };
     },
     identify({ method, path, client, pid, isFromTest }) {
       const named = sessions().filter((session) => nameOf(session) === client);

@@ -8,6 +8,8 @@ export interface TestContext {
   startedAtMs: number;
   /** Why the test failed, unless the trial's own verdict failed it. */
   failure?: string | undefined;
+  /** Fixes the picture's colours. Otherwise they follow the reader's. */
+  theme?: 'light' | undefined;
   /** What the test's service did meanwhile, in order. */
   service?: { name: string; events: RequestEvent[] } | undefined;
 }
@@ -33,19 +35,48 @@ export interface ServiceState {
   isDown: boolean;
 }
 
+/** Who has sent a request, as the ensemble knew it at that moment. */
+export interface CallSender {
+  name: string;
+  /** The locks that it held. */
+  locks: string[];
+}
+
 export interface RequestEvent {
   atMs: number;
-  /** Follows the service's name: `gets POST /charges`. */
-  text: string;
   /** The id of the request that it belongs to. */
   request: string;
+  kind: 'request' | 'reply' | 'note';
+  /** A sentence without its full stop. */
+  text: string;
+  /** The words on its arrow or in its note. */
+  label: string;
+  /** The name of the request's sender. A note without one is the service's. */
+  caller?: string | undefined;
+  isLost: boolean;
   isHarm: boolean;
 }
 
+/** Both are absent if nothing happened. */
 export interface TrialReport {
-  /** Like `html`, absent if nothing happened. */
   svg?: string | undefined;
   html?: string | undefined;
-  /** The faults and lost locks, for the service's pictures. */
+}
+
+export interface LockHolding {
+  who: string;
+  session: string;
+  lock: string;
+  /** Not above zero if it began before the test. */
+  fromMs: number;
+  toMs?: number | undefined;
+  /** How it was lost, unless its holder gave it up: `its session expires`. */
+  loss?: string | undefined;
+}
+
+/** What happened in ZooKeeper, for the service's story. */
+export interface TrialHistory {
+  holdings: LockHolding[];
+  /** The faults, and other events that the holdings don't show. */
   notes: { atMs: number; text: string }[];
 }

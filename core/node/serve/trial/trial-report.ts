@@ -4,16 +4,25 @@
  */
 import * as v from 'valibot';
 import { groupBy } from '../../../collections/group-by.ts';
+import { isLoss } from '../../../incidents/ephemeral.ts';
+import { locationsIn } from '../../../incidents/locations.ts';
 import { svgFile } from '../../../pictures/shapes/in-page.ts';
 import { markupOf } from '../../../pictures/shapes/svg.ts';
 import { sequenceDrawings } from '../../../pictures/sequence/sequence-drawing.ts';
-import type { Sequence, SequenceOutcome, SequencePeriod } from '../../../pictures/sequence/sequence.ts';
+import {
+  columnsOf,
+  type Sequence,
+  type SequenceOutcome,
+  type SequencePeriod,
+  type SequenceRow,
+} from '../../../pictures/sequence/sequence.ts';
 import { capitalize } from '../../../text/sentence.ts';
 import { UsageError } from '../../../text/usage-error.ts';
+import { stepsPage } from '../../docs/steps-page.ts';
 import { preciseDateMs } from '../../wire/date-ms.ts';
 import type { Cluster } from '../serve.ts';
 import type { TrialEvent } from './journal.ts';
-import type { RequestEvent, TestContext, TrialReport } from './test-context.ts';
+import type { LockHolding, RequestEvent, TestContext, TrialHistory, TrialReport } from './test-context.ts';
 import { holdingsIn, isLost, type TrialHolding } from './trial-holdings.ts';
 import {
   columnOf,
@@ -21,7 +30,6 @@ import {
   pageExcerpt,
   sequenceOf,
   stepOf,
-  stepsPage,
   withGuess,
   type ExcerptSize,
   type ShownVerdict,
@@ -49,10 +57,20 @@ const pictureExcerpt: ExcerptSize = { before: 8, after: 1, faults: 3, clients: 3
 const serviceColumn = '\0service';
 
 const time = v.pipe(v.number(), v.finite());
-const serviceEvent = v.object({ atMs: time, text: v.string(), request: v.string(), isHarm: v.boolean() });
+const serviceEvent = v.object({
+  atMs: time,
+  request: v.string(),
+  kind: v.picklist(['request', 'reply', 'note']),
+  text: v.string(),
+  label: v.string(),
+  caller: v.optional(v.string()),
+  isLost: v.boolean(),
+  isHarm: v.boolean(),
+});
 const contextSchema = v.object({
   startedAtMs: time,
   failure: v.optional(v.string()),
+  theme: v.optional(v.literal('light')),
   service: v.optional(v.object({ name: v.string(), events: v.array(serviceEvent) })),
 });
 
@@ -61,15 +79,14 @@ export function trialReport(trial: Trial<Cluster>, verdict: ShownVerdict, contex
   if (!v.is(contextSchema, context))
     throw new UsageError('a figure needs the start of its test, such as {"startedAtMs": 1700000000000}');
   const source = sourceOf(trial, context);
-  if (source.story.events.length === 0) return { notes: [] };
+  if (source.story.events.length === 0) return {};
   const title = titleOf(source);
   const claims = outcomesOf(source, verdict, context);
   const picture = { ...diagramOf(source, context, pictureExcerpt).sequence, claims };
   const { sequence, steps } = diagramOf(source, context, pageExcerpt);
   return {
-    svg: markupOf(svgFile(sequenceDrawings(picture)('wide'), { title, heading: title })),
+    svg: markupOf(svgFile(sequenceDrawings(picture)('wide'), { title, heading: title, theme: context.theme })),
     html: stepsPage(sequence, steps, title, claims.map(({ text }) => text).join(' ')),
-    notes: notesOf(source),
   };
 }
 
@@ -142,7 +159,10 @@ function diagramOf(
   const all = story.events.length + (service && !hasArrows ? service.events.length : 0);
   const { columns, omitted, ...rest } = sequenceOf(
     steps,
-    shown.map((event) => columnOf(event, trial)),
+    [
+      ...shown.map((event) => columnOf(event, trial)),
+      ...beside.flatMap(({ row }) => columnsOf(row)).filter((column) => column !== serviceColumn),
+    ],
     story,
     all,
   );
@@ -184,9 +204,9 @@ function withArrow(step: ReportStep): ReportStep {
   return { ...step, row: { ...row, ...message, is: 'message', look: look === 'harm' ? 'harm' : 'request' } };
 }
 
-/** The requests closest to what went wrong, without arrows: only a check of requests knows their senders. */
+/** The requests closest to what went wrong. */
 function serviceSteps(
-  { name, events }: NonNullable<TestContext['service']>,
+  { events }: NonNullable<TestContext['service']>,
   own: readonly TrialStep[],
   size: ExcerptSize,
 ): ReportStep[] {
@@ -202,18 +222,16 @@ function serviceSteps(
   return requests
     .slice(0, size.before / 4)
     .flat()
-    .map(({ atMs, text, request, isHarm }) => ({
-      text: `${isHarm ? 'Harm: ' : ''}${name} ${text}.`,
-      row: {
-        is: 'note',
-        atMs,
-        seqs: [0, 0],
-        column: serviceColumn,
-        look: isHarm ? 'harm' : 'plain',
-        text: capitalize(text),
-      },
-      request,
-    }));
+    .map((event) => ({ text: `${event.text}.`, row: requestRow(event), request: event.request }));
+}
+
+function requestRow({ atMs, kind, label, caller = serviceColumn, isLost, isHarm }: RequestEvent): SequenceRow {
+  const row = { atMs, seqs: [0, 0] satisfies SequenceRow['seqs'], text: label };
+  if (kind === 'note') return { ...row, is: 'note', column: caller, look: isHarm ? 'harm' : 'plain' };
+  const message = { ...row, is: 'message', ...(isLost && { course: 'lost' as const }) } as const;
+  return kind === 'reply'
+    ? { ...message, from: serviceColumn, to: caller, isReply: true, look: 'neutral' }
+    : { ...message, from: caller, to: serviceColumn, isReply: false, look: 'request' };
 }
 
 function requestBars(steps: readonly ReportStep[]): SequencePeriod[] {
@@ -245,14 +263,41 @@ function lockBars({ trial, story, holdings, former, zeroMs }: Source, steps: rea
   return isCulprit ? [...bars, bar('harms', former.start, former.end!, harm)] : bars;
 }
 
-const mostNotes = 200;
+const most = { notes: 200, holdings: 1000 };
 
-function notesOf(source: Source): TrialReport['notes'] {
-  const { story, holdings } = source;
-  const notable = new Set([story.harmful[0], ...holdings.filter(isLost).map(({ end }) => end)]);
-  return story.events
-    .filter((event) => 'fault' in event || event.type === 'expired' || notable.has(event))
-    .slice(-mostNotes)
+/** @param startedAtMs zero on the test's clock, in milliseconds since 1970. */
+export function trialHistory(trial: Trial<Cluster>, startedAtMs: number): TrialHistory {
+  const source = sourceOf(trial, { startedAtMs });
+  const holdings = allHoldings(source);
+  const losers = new Set(holdings.flatMap(({ session, loss }) => (loss === undefined ? [] : session)));
+  const isNotable = (event: TrialEvent): boolean =>
+    'fault' in event ||
+    (event.type === 'expired' && !losers.has(event.session)) ||
+    (event.type !== 'called' && event === source.story.harmful[0]);
+  const notes = source.story.events
+    .filter(isNotable)
+    .slice(-most.notes)
     .map((event) => reportStep(event, source))
     .map(({ row, text }) => ({ atMs: row.atMs, text: `ZooKeeper · ${text.slice(0, -1)}` }));
+  return { holdings, notes };
+}
+
+/** Those of every lock, with or without a check, in order. */
+function allHoldings({ trial: { observer }, zeroMs }: Source): LockHolding[] {
+  const locks = locationsIn(observer.queues()).filter(({ purpose }) => purpose !== 'list');
+  return locks
+    .flatMap(({ path: lock, queue }) =>
+      queue.ephemerals.flatMap((ephemeral): LockHolding[] => {
+        const { session, heldFromMs, toMs, removedBy } = ephemeral;
+        if (heldFromMs === undefined) return [];
+        const remover = removedBy === undefined ? 'another client' : observer.nameOf(removedBy);
+        const cause = ephemeral.end === 'expired' ? 'its session expires' : `${remover} deletes its znode`;
+        const loss = isLoss(ephemeral) ? cause : undefined;
+        // A znode's times are rounded down to whole milliseconds, which would put its loss before the fault that caused it.
+        const [fromMs, endMs] = [heldFromMs + 1 - zeroMs, toMs === undefined ? undefined : toMs + 1 - zeroMs];
+        return [{ who: observer.nameOf(session), session, lock, fromMs, toMs: endMs, loss }];
+      }),
+    )
+    .sort((a, b) => a.fromMs - b.fromMs)
+    .slice(-most.holdings);
 }

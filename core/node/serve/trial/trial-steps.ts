@@ -1,11 +1,8 @@
 /** A trial as a sequence diagram that can be stepped through. */
-import { svgInPage } from '../../../pictures/shapes/in-page.ts';
 import type { Sequence, SequenceRow } from '../../../pictures/sequence/sequence.ts';
-import { sequenceDrawings } from '../../../pictures/sequence/sequence-drawing.ts';
 import { queuePosition } from '../../../incidents/znode-paths.ts';
-import { formatClock } from '../../../text/duration.ts';
 import { capitalize } from '../../../text/sentence.ts';
-import { steppablePage } from '../../docs/steppable-page.ts';
+import { stepsPage } from '../../docs/steps-page.ts';
 import type { Cluster } from '../serve.ts';
 import type { CalledEvent, TrialEvent } from './journal.ts';
 import type { TrialDetails } from './outcome.ts';
@@ -78,28 +75,6 @@ export function sequenceOf(
     loops: [],
     omitted: `${count}Reads${lock === undefined ? '' : ', other paths'} and heartbeats are left out.`,
   };
-}
-
-/** The page opens at the first fault or harm. */
-export function stepsPage(sequence: Sequence, steps: readonly TrialStep[], title: string, lead: string): string {
-  const { rows, times } = sequence;
-  const endMs = times === 'precise' ? Infinity : rows.at(-1)!.atMs;
-  const drawing = sequenceDrawings(sequence);
-  return steppablePage(
-    {
-      title,
-      stops: steps.map(({ row: { atMs }, text }) => ({ atMs, time: formatClock(atMs, endMs), text })),
-      initial: Math.max(
-        0,
-        rows.findIndex(({ look }) => look === 'fault' || look === 'harm'),
-      ),
-      draw(stop, size) {
-        const form = size === 'narrow' ? size : 'wide';
-        return svgInPage(drawing(form, [stop, stop]), form, { title });
-      },
-    },
-    lead || undefined,
-  );
 }
 
 /** What led up to the first harm, or else to the end. @param wanted further events to include. */

@@ -6,7 +6,14 @@
  *
  * A turn lasts as long as the first connection, so it ends even if its worker is killed.
  */
-import type { ServiceCall, ServiceState, TestContext, TrialReport } from '../trial/test-context.ts';
+import type {
+  CallSender,
+  ServiceCall,
+  ServiceState,
+  TestContext,
+  TrialHistory,
+  TrialReport,
+} from '../trial/test-context.ts';
 import type { TrialReview } from '../trial/trial-verdict.ts';
 
 export const turnsPath = '/turns';
@@ -25,10 +32,11 @@ export interface TurnCalls {
   /** @returns the number that `heal` takes. */
   fault(text: string): Promise<number>;
   heal(fault: number): Promise<void>;
-  called(call: ServiceCall): Promise<void>;
+  called(call: ServiceCall): Promise<CallSender | undefined>;
   serviceChanged(state: ServiceState): Promise<void>;
   close(): Promise<void>;
   review(): Promise<TrialReview>;
+  history(startedAtMs: number): Promise<TrialHistory>;
   draw(context: TestContext): Promise<TrialReport>;
   /** Says that the test has passed, and so its worker lives on. */
   passed(): void;

@@ -78,6 +78,7 @@ function turnCalls(restart: (checks: readonly string[]) => Trial, onPassed: () =
     serviceChanged: (state) => ensemble().serviceChanged(state),
     close: () => ensemble().zoo.close(),
     review: () => ensemble().review(),
+    history: (startedAtMs) => ensemble().history(startedAtMs),
     draw: (context) => ensemble().draw(context),
     passed: onPassed,
   };

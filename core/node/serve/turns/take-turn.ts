@@ -81,6 +81,7 @@ function remoteEnsemble(connectString: string, call: Call): OpenEnsemble {
     called: (request) => call('called', request),
     serviceChanged: (state) => call('serviceChanged', state),
     review: () => call('review'),
+    history: (zeroMs) => call('history', zeroMs),
     draw: (context) => call('draw', context),
   };
 }

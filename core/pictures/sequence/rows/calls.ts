@@ -55,7 +55,8 @@ function chargeNotes({ run, cast }: SequenceSource): SequenceEntry[] {
     if (column === undefined) return [];
     const key = step.effects.map((effect) => textOf(effect, 'key')).find(Boolean);
     const first = key === undefined ? 'Charges the card' : 'Charges the card, and saves the result under the key';
-    if (!isRepeat || (run.trace.header.ownCode?.onDemand && !harmed.has(step.seq))) return noteEntry(step, column, 'plain', first);
+    if (!isRepeat || (run.trace.header.ownCode?.onDemand && !harmed.has(step.seq)))
+      return noteEntry(step, column, 'plain', first);
     const text = `Looks like a new payment: charges the card ${nth(count, 'time')}`;
     const kind = 'Charges the card again';
     return noteEntry(step, column, harmed.has(step.seq) ? 'harm' : 'risk', text, { kind });
