@@ -1,6 +1,8 @@
-/** Reads the traces that zootrope/client writes of its locks, elections and registrations. */
+/** Reads what recordings show of locks, elections and registrations, and the traces that zootrope/client wrote up to 0.8. */
 import { groupBy } from '../collections/group-by.ts';
-import type { TraceRecord, Typed } from '../trace/record.ts';
+import { numberOf, textOf } from '../trace/fields.ts';
+import { participantOf } from '../trace/participant-of.ts';
+import type { RecordOf, TraceHeader, TraceRecord, Typed } from '../trace/record.ts';
 import { decodeLines, decodeText } from '../text/decode.ts';
 import { baseName } from '../zk/paths.ts';
 import { newEphemeral, type End, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
@@ -34,27 +36,31 @@ export function isTrace(file: NamedFile): boolean {
 export function readClientTraces(files: readonly NamedFile[]): ClientTraceFile[] {
   const stems = files.map(({ name }) => fileName(name).replace(/(?<=.)\.[^.]*$/, ''));
   const names = files.map((file, at) => givenName(file) ?? stems[at]!);
-  return files.map((file, at) => {
+  return files.flatMap((file, at) => {
     const isUnique = names.indexOf(names[at]!) === names.lastIndexOf(names[at]!);
     return readClientTrace(file, isUnique ? names[at]! : file.name);
   });
 }
 
-/** A trace's first record is about the session, whose address is `ana/session` if the client has a name. */
+/** A session's address is `ana/session` if the client has a name. It is in a recording's header, or else in the first record. */
 function givenName(file: NamedFile): string | undefined {
-  for (const line of decodeLines(file.pieces()))
-    if (line.trim() !== '' && !isHeader(line)) return /"actor":\s*"([^"\\\p{C}]+)\/session"/u.exec(line)?.[1];
+  for (const line of decodeLines(file.pieces())) {
+    const name = /"([^"\\\p{C}]+)\/session"/u.exec(line)?.[1];
+    if (name !== undefined) return isHeader(line) && /^node-[\d-]+$/.test(name) ? undefined : name;
+    if (line.trim() !== '' && !isHeader(line)) break;
+  }
   return undefined;
 }
 
 /**
- * Reads one client's trace, to which several processes may have appended in turn.
+ * Reads a trace, to which several processes may have appended in turn.
  *
+ * @param name of its client. In a recording of several, each keeps its own name.
  * @throws {Unreadable} for a lesson's trace, or a damaged header.
  */
-export function readClientTrace(file: NamedFile, name: string): ClientTraceFile {
-  const { trace, begin, add } = clientTraceReader(name);
+export function readClientTrace(file: NamedFile, name: string): ClientTraceFile[] {
   const notes: string[] = [];
+  const { traces, begin, add } = fileReader(name, (note) => notes.push(`${fileName(file.name)} ${note}`));
   let [fromMs, toMs, startedAtMs] = [Infinity, -Infinity, 0];
   let [count, lastMs, number] = [0, 0, 0];
   let isWhole = true;
@@ -68,10 +74,11 @@ export function readClientTrace(file: NamedFile, name: string): ClientTraceFile 
     if (cutAt !== undefined) damaged(cutAt);
     cutAt = undefined;
     if (fromMs === Infinity || (isHeader(text) && !isCutShort(text))) {
-      startedAtMs = startOf(file.name, text, number);
+      const start = startOf(file.name, text, number);
+      startedAtMs = start.atMs;
       fromMs = Math.min(fromMs, startedAtMs);
       [count, lastMs, isWhole] = [0, 0, true];
-      begin(startedAtMs);
+      begin(startedAtMs, start.header);
     } else if (isWhole) {
       try {
         const record = readRecord(text, count++, lastMs);
@@ -87,7 +94,55 @@ export function readClientTrace(file: NamedFile, name: string): ClientTraceFile 
     }
     toMs = Math.max(toMs, startedAtMs + lastMs);
   }
-  return { trace, fromMs, toMs, notes };
+  return traces().map((trace, at) => ({ trace, fromMs, toMs, notes: at === 0 ? [...new Set(notes)] : [] }));
+}
+
+/** Passes each record to the reader of its client. */
+function fileReader(name: string, note: (text: string) => void) {
+  const readers = new Map<string, ReturnType<typeof clientTraceReader>>();
+  const expiredMs = new Map<string, number>();
+  let [startedAtMs, isRecording, isShared] = [0, false, false];
+
+  function readerOf(actor: string): ReturnType<typeof clientTraceReader> {
+    const client = isShared ? participantOf(actor) : name;
+    if (!readers.has(client)) {
+      readers.set(client, clientTraceReader(client));
+      readers.get(client)!.begin(startedAtMs);
+    }
+    return readers.get(client)!;
+  }
+
+  function onFault({ actor, change, fault }: RecordOf<'fault'>): void {
+    if (change !== 'begins') return;
+    if (fault.type === 'kill' || fault.type === 'exit') readerOf(actor).begin(startedAtMs);
+    if (fault.type !== 'gap' || (fault['of'] !== 'lock' && fault['of'] !== 'all')) return;
+    note('has gaps, so some turns at a lock are missing');
+    if (fault['why'] === 'dropped') readerOf(actor).forget();
+  }
+
+  return {
+    begin(atMs: number, { cast }: TraceHeader): void {
+      startedAtMs = atMs;
+      isRecording = cast !== undefined;
+      isShared = new Set(Object.keys(cast ?? {}).map(participantOf)).size > 1;
+      for (const reader of readers.values()) reader.begin(atMs);
+    },
+    add(record: TraceRecord): void {
+      if (!isRecording || record.kind === 'step') readerOf(record.actor).add(record);
+      else if (record.kind === 'fault') onFault(record);
+      else if (record.kind === 'znode' && record.why === 'expired')
+        expiredMs.set(record.path, startedAtMs + record.atMs);
+    },
+    traces(): ClientTrace[] {
+      const traces =
+        readers.size === 0 ? [clientTraceReader(name).trace] : [...readers.values()].map(({ trace }) => trace);
+      // An observer saw the expiry when it happened, and the client only later, if at all.
+      for (const ephemeral of traces.flatMap(({ ephemerals }) => ephemerals))
+        if (expiredMs.has(ephemeral.path))
+          Object.assign(ephemeral, { toMs: expiredMs.get(ephemeral.path), end: 'expired' });
+      return traces;
+    },
+  };
 }
 
 /** Source: ECMAScript, "Time Values and Time Range". */
@@ -110,9 +165,10 @@ function isUsable(record: TraceRecord, startedAtMs: number): boolean {
 const isEntered = ({ type, id, error }: Typed) => type === 'replied' && /\benter$/.test(id as string) && error === null;
 const isRegistering = ({ type, id }: Typed) => type === 'submit' && id === 'register';
 
-function startOf(file: string, line: string, number: number): number {
+function startOf(file: string, line: string, number: number): { atMs: number; header: TraceHeader } {
   try {
-    const { lesson, program, startedAt = '' } = readHeader(line, number);
+    const header = readHeader(line, number);
+    const { lesson, program, startedAt = '' } = header;
     if (program) throw new Unreadable(`${file} is a run of the exercise "${lesson}"; use zootrope check to replay it`);
     if (lesson !== '')
       throw new Unreadable(
@@ -120,7 +176,7 @@ function startOf(file: string, line: string, number: number): number {
       );
     const start = timestampReader({})(startedAt);
     if (!start) throw new TraceError(number, '"startedAt" of the header must be an ISO 8601 instant');
-    return start.atMs;
+    return { atMs: start.atMs, header };
   } catch (error) {
     throw error instanceof TraceError ? new Unreadable(`${file}, ${error.message}`) : error;
   }
@@ -195,6 +251,12 @@ export function clientTraceReader(name: string) {
     sureUntilMs.delete(baseName(ephemeral.path));
   }
 
+  function meetSession(id: string, grantedMs: number | undefined): void {
+    session = id;
+    trace.sessions.add(id);
+    timeoutMs = grantedMs ?? timeoutMs;
+  }
+
   function onStep(actor: string, event: Typed, to: string, effects: readonly Typed[]): void {
     if (event.type === 'notified' && event['event'] === 'NodeDeleted' && !gone.has(event['path'] as string))
       gone.set(event['path'] as string, lastMs);
@@ -203,6 +265,8 @@ export function clientTraceReader(name: string) {
       addEphemeral(actor, path, stat.czxid);
     }
     for (const effect of effects) {
+      if (effect.type === 'connected' && textOf(effect, 'sessionId'))
+        meetSession(textOf(effect, 'sessionId')!, numberOf(effect, 'timeoutMs'));
       if (effect.type === 'held')
         hold(byActor.get(actor) ?? addEphemeral(actor, effect['path'] as string, effect['token'] as number));
       if (effect.type === 'doubted') doubt(byActor.get(actor));
@@ -228,13 +292,14 @@ export function clientTraceReader(name: string) {
       entries.clear();
       startedAtMs = atMs;
     },
+    /** Records were dropped, so nothing is known about how the turns under way have ended. */
+    forget(): void {
+      for (const open of byActor.values()) ephemerals.splice(ephemerals.indexOf(open), 1);
+      byActor.clear();
+    },
     add(record: TraceRecord): void {
       lastMs = startedAtMs + record.atMs;
-      if (record.kind === 'session') {
-        session = record.session;
-        trace.sessions.add(session);
-        if (record.expiresMs !== undefined) timeoutMs = record.expiresMs - record.atMs;
-      }
+      if (record.kind === 'session') meetSession(record.session, record.expiresMs && record.expiresMs - record.atMs);
       if (record.kind === 'step') onStep(record.actor, record.event, record.to, record.effects);
     },
   };

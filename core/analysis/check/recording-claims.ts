@@ -6,6 +6,7 @@ import { type Gap, holdsUnless, type Verdict } from '../../text/verdict.ts';
 import type { RecordingFacts } from '../facts/recording.ts';
 import type { GapPeriod } from '../facts/recording/gaps.ts';
 import { covers, type RecordedPeriod } from '../facts/recording/periods.ts';
+import type { BeliefPeriod } from '../facts/recording/process.ts';
 
 export interface RecordingClaim {
   id: 'one-holder' | 'true-beliefs' | 'calls-succeed' | 'something-recorded';
@@ -62,9 +63,10 @@ function oneHolder(facts: RecordingFacts): Verdict {
   }
   const beliefs = processes.flatMap((process) => process.beliefs);
   const held = beliefs.filter(({ state }) => state === 'holding');
-  const waits = beliefs.filter(({ state }) => state === 'waiting');
-  const isContested = waits.some(
-    (wait) => held.filter((own) => covers(own, wait.fromSeq) && own.toMs - wait.fromMs > 0).length >= lock!.permits,
+  // The one ahead may have been a client that isn't recorded, so another recorded lock must have been in the line, too.
+  const inLine = outlastingDeaths(facts);
+  const isContested = beliefs.some(
+    (wait) => wait.isBehind && inLine.some((own) => own.address !== wait.address && covers(own, wait.fromSeq)),
   );
   const uncontested = {
     code: 'no-contention',
@@ -73,6 +75,15 @@ function oneHolder(facts: RecordingFacts): Verdict {
   };
   const gaps = [...missing(facts.gaps, 'lock', 'all'), ...(isContested ? [] : [uncontested])];
   return holdsUnless(gaps, `${lock!.path} was taken ${timesOf(held)}, with no overlap.`, untroubled(facts, held));
+}
+
+/** @returns the times at which a lock has a place in the line. A dead process keeps its place until its session expires. */
+function outlastingDeaths({ processes }: RecordingFacts): BeliefPeriod[] {
+  return processes.flatMap(({ beliefs, absences }) =>
+    beliefs
+      .filter(({ state }) => state === 'holding' || state === 'waiting' || state === 'doubting')
+      .map((own) => ({ ...own, toSeq: absences.find(({ fromSeq }) => fromSeq === own.toSeq)?.toSeq ?? own.toSeq })),
+  );
 }
 
 function trueBeliefs(facts: RecordingFacts): Verdict {
@@ -121,7 +132,7 @@ function callsSucceed({ processes, gaps }: RecordingFacts): Verdict {
   );
 }
 
-function timesOf(held: readonly { entry: { from: string | null } | undefined }[]): string {
+function timesOf(held: readonly BeliefPeriod[]): string {
   const { length } = held.filter(({ entry }) => !entry?.from?.startsWith('doubtful'));
   return length === 1 ? 'once' : `${formatCount(length)} times`;
 }

@@ -18,6 +18,8 @@ export interface RecordingFacts {
   /** The history begins after this place. */
   start: RecordPlace;
   end: RecordPlace;
+  /** Whether something happened before the start that the recording leaves out. */
+  isTrimmed: boolean;
   /** In the order of their names. */
   processes: RecordedProcess[];
   /** The lock that is shown, if a process has used one. */
@@ -43,11 +45,17 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   const { cast = {}, recording } = trace.header;
   const end = { atMs: trace.records.at(-1)?.atMs ?? 0, seq: Infinity };
   const faults = recordsOfKind(trace, 'fault');
-  const startMs = Math.min(recording?.fromMs ?? 0, end.atMs);
-  const start = { atMs: startMs, seq: trace.records.findLast(({ atMs }) => atMs < startMs)?.seq ?? -1 };
-  const gaps = [...gapBefore(trace, start), ...gapsIn(faults, end).filter(({ toMs }) => toMs > startMs)];
   const steps = recordsOfKind(trace, 'step');
+  // A program may run for long before it first uses one of our machines.
+  const firstMs = trace.records.find((record) => record.kind !== 'step' || record.from !== null)?.atMs ?? 0;
+  const startMs = Math.min(Math.max(recording?.fromMs ?? 0, 1000 * Math.floor(firstMs / 1000)), end.atMs);
+  const start = { atMs: startMs, seq: trace.records.findLast(({ atMs }) => atMs < startMs)?.seq ?? -1 };
+  const isTrimmed =
+    (recording?.fromMs ?? 0) > 0 && (firstMs < startMs || faults.some(({ fault }) => fault['why'] === 'trimmed'));
+  const gaps = [...(isTrimmed ? [gapBefore(start)] : []), ...gapsIn(faults, end).filter(({ toMs }) => toMs > startMs)];
   const stepsBy = groupBy(steps, ({ actor }) => participantOf(actor));
+  const sends = recordsOfKind(trace, 'send').filter(({ to }) => to === 'service');
+  const sendsBy = groupBy(sends, ({ actor }) => participantOf(actor));
   const members = Object.entries(cast).map(([address, member]) => ({ ...member, address }));
   const processes = [...groupBy(members, ({ address }) => participantOf(address))]
     .sort(([a], [b]) => byName(a, b))
@@ -57,6 +65,7 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
           name,
           cast: own,
           steps: stepsBy.get(name) ?? [],
+          sends: sendsBy.get(name) ?? [],
           faults: faults.filter(({ fault }) => fault['process'] === name),
           gaps: gaps.filter(({ of, who = name }) => of !== 'server' && who === name),
         },
@@ -73,6 +82,7 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   return {
     start,
     end,
+    isTrimmed,
     processes,
     lock: recording?.lock === undefined ? undefined : { path: recording.lock, permits, isElection },
     isObserved: recording?.isObserved ?? false,
@@ -88,8 +98,6 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   };
 });
 
-function gapBefore({ records }: Trace, start: RecordPlace): GapPeriod[] {
-  const isTrimmed = records.some((record) => record.kind === 'fault' && record.fault['why'] === 'trimmed');
-  if (start.atMs === 0 || (start.seq < 0 && !isTrimmed)) return [];
-  return [{ ...periodBetween({ atMs: 0, seq: -2 }, start), of: 'all', why: 'trimmed', who: undefined }];
+function gapBefore(start: RecordPlace): GapPeriod {
+  return { ...periodBetween({ atMs: 0, seq: -2 }, start), of: 'all', why: 'trimmed', who: undefined };
 }

@@ -101,7 +101,7 @@ async function filesIn(
     const known = all.filter((log) => isAt(log, file));
     for (const log of known.length > 0 ? known : await open([file])) {
       const isItself = resolve(log.name) === resolve(file);
-      if (isItself && isTrace(log)) sources.traces.push(readClientTrace(withReadProgress(log), client.name));
+      if (isItself && isTrace(log)) sources.traces.push(...readClientTrace(withReadProgress(log), client.name));
       else if (isItself || isClientLog(log, false))
         sources.clients.push({ ...client, file: fileName(log.name), pieces: withReadProgress(log).pieces });
       else if (known.length === 0) note(`${log.name} was left out: its name is not that of a log`);

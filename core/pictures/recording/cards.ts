@@ -118,7 +118,7 @@ function statusOf({ facts, standings, words }: Narrative, process: RecordedProce
     if (open.length > 0) return { text: 'waits to try again', short: 'waits', tone: 'waits' };
     const session = sessionStatuses[standing.session ?? ''];
     if (session && (!usesLock(process) || session.tone !== 'holds')) return session;
-    return { text: now.seq < firstSeq && facts.start.seq < 0 ? 'not started' : 'is idle', tone: 'done' };
+    return { text: now.seq < firstSeq && !facts.isTrimmed ? 'not started' : 'is idle', tone: 'done' };
   });
 }
 

@@ -47,7 +47,7 @@ export function openingOf({ facts, isLive }: Narrative): string {
   const who = names.length > mostNames ? formatFirst(names, mostNames) : formatList(names);
   return [
     `This is a recording of ${who}${lock ? `, at the ${lock.isElection ? 'election' : 'lock'} ${lock.path}` : ''}.`,
-    start.seq >= 0 && `What happened before ${formatDuration(start.atMs)} is left out.`,
+    facts.isTrimmed && `What happened before ${formatDuration(start.atMs)} is left out.`,
     lock && !isObserved && 'The server isn’t observed, so it shows only what each process believes.',
   ]
     .filter(Boolean)
@@ -66,7 +66,7 @@ export function closingOf(narrative: Narrative): string {
   const clauses = [...namesByState].map(([state, names]) =>
     names.length === 1
       ? `${names[0]} ${state}`
-      : `${names.length > 2 ? `each of ${names.length} processes` : `each of ${formatList(names)}`} ${state}`,
+      : `${names.length > 3 ? `${names.length} processes` : formatList(names)} ${inPlural(state)}`,
   );
   const holders = facts.holdings.filter(({ toSeq }) => toSeq === Infinity);
   const isNews = holders.some(({ who }) => {
@@ -77,6 +77,14 @@ export function closingOf(narrative: Narrative): string {
     ? ` On the server, ${words.it} belongs to ${formatList(holders.map(({ who }) => who ?? stranger))}.`
     : '';
   return `${capitalize(isLive ? 'right now' : 'when the recording ends')}, ${clauses.join('; ')}.${truth}`;
+}
+
+function inPlural(state: string): string {
+  const irregular: Record<string, string> = { is: 'are', has: 'have', it: 'they' };
+  return state.replace(
+    /\b(is|has|it|(?:believe|hold|lead|wait|ask|release|leave|step)s)\b/g,
+    (word) => irregular[word] ?? word.slice(0, -1),
+  );
 }
 
 function stateAt({ calls }: RecordedProcess, standing: Standing, end: Instant, words: LockWords): string {

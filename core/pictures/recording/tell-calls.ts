@@ -42,22 +42,29 @@ function tellStart(facts: RecordingFacts, who: string, made: RecordedTry): Happe
 }
 
 function tellEnd(who: string, made: RecordedTry, call: RecordedCall): Happening {
-  const { outcome, error, attempt = 1, nextMs } = made;
+  const { outcome, endedBy = 'policy', attempt = 1, nextMs } = made;
   const which = attempt === 1 && call.tries.length === 1 && nextMs === undefined ? 'call' : `try ${attempt}`;
   const after = made.isTornFrom ? '' : ` after ${formatDuration(made.toMs - made.fromMs)}`;
   const base = { ...finishOf(made), who };
   const reply = { party: partyIds.service, isReply: true };
   if (outcome === 'ok')
-    return { ...base, text: `${who}’s ${which} succeeds${after}.`, label: 'OK', message: { ...reply, label: 'OK' }, tally: 'ok' };
+    return {
+      ...base,
+      text: `${who}’s ${which} succeeds${after}.`,
+      label: 'OK',
+      message: { ...reply, label: 'OK' },
+      tally: 'ok',
+    };
   if (outcome === 'cancelled') {
-    const text = `${who} cancels its ${which}${after}. The service may still carry it out.`;
+    const reason = made.isLockLost ? ', because it can no longer count on its lock' : '';
+    const text = `${who} cancels its ${which}${after}${reason}. The service may still carry it out.`;
     return { ...base, text, label: `cancels its ${which}`, tally: 'cancelled' };
   }
   const sequel = sequelOf(who, made, call);
   if (outcome === 'timedOut')
     return { ...base, text: `${who}’s ${which} times out${after}.${sequel}`, label: 'times out', tally: 'failed' };
   if (outcome === 'refused') {
-    const by = error === 'open' ? 'breaker' : 'own policy';
+    const by = ['retry', 'breaker', 'bulkhead', 'limiter'].find((kind) => endedBy.startsWith(kind)) ?? 'policy';
     const text = `${who}’s ${by} refuses ${which === 'call' ? 'a call' : which}, which never reaches the service.${sequel}`;
     return { ...base, text, label: `${by} refuses ${which === 'call' ? 'a call' : which}`, tally: 'refused' };
   }

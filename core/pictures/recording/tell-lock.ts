@@ -7,10 +7,14 @@ import { textOf } from '../../trace/fields.ts';
 import type { Happening } from './happening.ts';
 import { contenderName, type LockWords, lockWordsOf, partyIds, stranger } from './wording.ts';
 
-/** A contender that gets its turn sooner has only looked at the line, and a holder that learns of its turn sooner hasn't missed it. */
-const promptMs = 100;
+/** A process that learns of its turn sooner than this has only waited for a notification. */
+const promptMs = 500;
 
-const toServer = (label: string): NonNullable<Happening['message']> => ({ party: partyIds.zookeeper, label, isReply: false });
+const toServer = (label: string): NonNullable<Happening['message']> => ({
+  party: partyIds.zookeeper,
+  label,
+  isReply: false,
+});
 
 /** @param faults what has befallen the processes, in order. These are the causes of expiries. */
 export function tellLock(facts: RecordingFacts, faults: readonly Happening[]): Happening[] {
@@ -46,9 +50,11 @@ function tellExpiries(facts: RecordingFacts, faults: readonly Happening[], words
   return facts.expiries.map(({ atMs, seq, who }): Happening => {
     const znode = facts.znodes.find((own) => own.who === who && own.why === 'expired' && own.toSeq > seq);
     const isHolder = facts.holdings.some((turn) => turn.path === znode?.path && covers(turn, seq));
-    const loss = znode ? `, and deletes its znode${isHolder ? `, which ends its turn` : ''}` : '';
+    const loss = znode
+      ? ` and deletes its znode${isHolder ? `, so ${who ?? 'that client'} no longer ${words.holds}` : ''}`
+      : '';
     const isUnaware = facts.falseBeliefs.some(({ path }) => path === znode?.path);
-    const unaware = isUnaware ? ` ${who} still believes that it ${words.holds}.` : '';
+    const unaware = isUnaware ? ` ${who} doesn’t know that.` : '';
     const process = facts.processes.find(({ name }) => name === who);
     const faultSeq = [...(process?.freezes ?? []), ...(process?.absences ?? [])].find((own) =>
       covers(own, seq),
@@ -84,7 +90,7 @@ function tellTurn({ processes, end }: RecordingFacts, turn: ZnodePeriod, { it }:
   const { who, path, fromMs, toMs, isTornFrom } = turn;
   const process = processes.find(({ name }) => name === who);
   const learnedMs = process?.beliefs.find(({ znode, state }) => znode === path && state === 'holding')?.fromMs;
-  if (isTornFrom || (process && Math.min(learnedMs ?? Infinity, toMs, end.atMs) - fromMs < 5 * promptMs)) return [];
+  if (isTornFrom || (process && Math.min(learnedMs ?? Infinity, toMs, end.atMs) - fromMs < promptMs)) return [];
   const text = `On the server, ${it} passes to ${who ?? `${stranger}, which isn’t recorded`}.`;
   const label = `${who ?? stranger} is first`;
   return [
@@ -109,11 +115,11 @@ function tellBelief(
       return told(`asks for ${words.it}`, { tally: 'asks', message: toServer('join the line') });
     case 'waiting': {
       const holder = facts.holdings.find((turn) => covers(turn, belief.fromSeq) && turn.path !== belief.znode);
-      if (!holder && belief.toSeq < Infinity && belief.toMs - belief.fromMs < promptMs) return [];
+      if (!belief.isBehind) return [];
       return told(
         'waits in line',
         { tally: 'waits' },
-        holder ? `, while ${holder.who ?? stranger} ${words.holds}` : '',
+        holder && holder.who !== who ? `, while ${holder.who ?? stranger} ${words.holds}` : '',
       );
     }
     case 'holding':
@@ -122,7 +128,10 @@ function tellBelief(
     case 'doubting':
       return told(`can no longer be sure that it ${words.holds}`, { weight: 'change' });
     case 'releasing':
-      if (entry.from?.startsWith('held')) return told(words.releases, { tally: 'releases', message: toServer('release') });
+      if (entry.from?.startsWith('held'))
+        return told(words.releases, { tally: 'releases', message: toServer('release') });
+      if (entry.from?.startsWith('doubtful'))
+        return told(`gives ${words.it} up`, { tally: 'releases', message: toServer('release') });
       return told('gives up its place in the line', { tally: 'releases', message: toServer('leave the line') });
     case 'lost':
       return told(`learns that it has lost ${words.it}`, { weight: 'change' });

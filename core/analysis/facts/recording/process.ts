@@ -1,12 +1,12 @@
 /** What one recorded process did and believed. */
 import { groupBy } from '../../../collections/group-by.ts';
-import { numberOf, textOf } from '../../../trace/fields.ts';
+import { textOf } from '../../../trace/fields.ts';
 import type { RecordOf } from '../../../trace/record.ts';
 import type { Step } from '../steps.ts';
 import { callsOf, type RecordedCall, type RecordedTry } from './calls.ts';
 import { type GapPeriod, gapsFor } from './gaps.ts';
 import { type RecordedMachine, type StatePeriod, statePeriodsOf } from './machines.ts';
-import { outside, periodBetween, type RecordedPeriod, type RecordPlace, startOf } from './periods.ts';
+import { covers, outside, periodBetween, type RecordedPeriod, type RecordPlace, startOf } from './periods.ts';
 
 export type LockBelief = 'asking' | 'waiting' | 'holding' | 'doubting' | 'releasing' | 'leaving' | 'lost' | 'failed';
 
@@ -16,6 +16,8 @@ export interface BeliefPeriod extends RecordedPeriod, Pick<StatePeriod, 'entry'>
   address: string;
   /** The path of the znode with which it holds the lock. */
   znode?: string | undefined;
+  /** Somebody was ahead of it. Every contender passes through `waiting` while it looks at the line. */
+  isBehind: boolean;
 }
 
 export interface BreakerPeriod extends RecordedPeriod, Pick<StatePeriod, 'entry'> {
@@ -44,6 +46,8 @@ export interface ProcessRecords {
   name: string;
   cast: Omit<RecordedMachine, 'periods'>[];
   steps: Step[];
+  /** To the program's functions. */
+  sends: RecordOf<'send'>[];
   faults: Fault[];
   gaps: GapPeriod[];
 }
@@ -59,7 +63,10 @@ const beliefByState: Readonly<Record<string, LockBelief>> = {
   failed: 'failed',
 };
 
-export function processOf({ name, cast, steps, faults, gaps }: ProcessRecords, end: RecordPlace): RecordedProcess {
+export function processOf(
+  { name, cast, steps, sends, faults, gaps }: ProcessRecords,
+  end: RecordPlace,
+): RecordedProcess {
   const absences = absencesOf(faults, end);
   // What is left of a trimmed period makes the state right at its end, so only the other gaps break the chain of steps.
   const lost = gaps.filter(({ of, why }) => of === 'all' && why !== 'trimmed');
@@ -67,12 +74,12 @@ export function processOf({ name, cast, steps, faults, gaps }: ProcessRecords, e
   const stepsAt = groupBy(steps, ({ actor }) => actor);
   const whole = cast.map((own) => ({ ...own, periods: statePeriodsOf(stepsAt.get(own.address) ?? [], breaks, end) }));
   const machines = whole.map((own) => ({ ...own, periods: outside(own.periods, gapsFor(gaps, partOf(own.machine))) }));
-  const policies = new Map(cast.flatMap((own) => (partOf(own.machine) === 'calls' ? [[own.address, own.input]] : [])));
+  const policies = new Map(cast.flatMap((own) => (partOf(own.machine) === 'calls' ? [[own.address, own]] : [])));
   const policySteps = steps.filter(({ actor }) => policies.has(actor));
-  const allCalls = callsOf(policySteps, breaks, end, (address) => numberOf(policies.get(address), 'totalCalls'));
+  const allCalls = callsOf({ steps: policySteps, sends, policies, breaks }, end);
   const calls = callsOutside(allCalls, gapsFor(gaps, 'calls'));
-  const closes = closesOf(whole.filter(({ machine }) => machine === 'session'));
-  const beliefs = whole.flatMap((own) => (own.machine === 'lock' ? beliefsOf(own, closes) : []));
+  const sessions = whole.flatMap(({ machine, periods }) => (machine === 'session' ? periods : []));
+  const beliefs = whole.flatMap((own) => (own.machine === 'lock' ? beliefsOf(own, sessions) : []));
   return {
     name,
     machines,
@@ -92,7 +99,7 @@ export function processOf({ name, cast, steps, faults, gaps }: ProcessRecords, e
 }
 
 /** @returns the kind of gap that hides a machine's states. Only a gap in everything hides those of a session. */
-export function partOf(machine: string): GapPeriod['of'] {
+function partOf(machine: string): GapPeriod['of'] {
   if (machine === 'lock' || machine === 'election') return 'lock';
   return machine === 'session' || machine === 'registrar' ? 'all' : 'calls';
 }
@@ -123,17 +130,13 @@ function absencesOf(faults: readonly Fault[], end: RecordPlace): RecordedProcess
   ].sort((a, b) => a.fromSeq - b.fromSeq);
 }
 
-/** @returns by session id, when its client asks to close it. */
-function closesOf(sessions: readonly RecordedMachine[]): Map<string, RecordPlace> {
-  const closes = new Map<string, RecordPlace>();
-  for (const { periods } of sessions) {
-    let id: string | undefined;
-    for (const period of periods) {
-      for (const step of period.steps) id = sessionIdIn(step) ?? id;
-      if (id !== undefined && period.entry?.event.type === 'close') closes.set(id, startOf(period));
-    }
-  }
-  return closes;
+/** @returns the step at which the only session that is open during a belief begins to close. */
+function closeDuring(belief: RecordedPeriod, sessions: readonly StatePeriod[]): Step | undefined {
+  const [only, another] = sessions.filter((period) => period.state === 'connected' && covers(period, belief.fromSeq));
+  const next = another
+    ? undefined
+    : sessions.find(({ state, fromSeq }) => state === 'closing' && fromSeq === only?.toSeq);
+  return next && covers(belief, next.fromSeq) ? next.entry : undefined;
 }
 
 /** @returns the id of the session that a step tells of. */
@@ -148,22 +151,18 @@ export function znodeIn({ event, effects }: Step): string | undefined {
   return event.type === 'replied' && textOf(event, 'id')?.endsWith('enter') ? textOf(event['body'], 'path') : undefined;
 }
 
-function beliefsOf({ address, periods }: RecordedMachine, closes: ReadonlyMap<string, RecordPlace>): BeliefPeriod[] {
-  let session: string | undefined;
+function beliefsOf({ address, periods }: RecordedMachine, sessions: readonly StatePeriod[]): BeliefPeriod[] {
   let znode: string | undefined;
   return periods.flatMap(({ steps, state: machineState, ...period }): BeliefPeriod[] => {
     // Across a gap, the machine at this address may have taken another turn.
     if (!period.entry || machineState === 'joining') znode = undefined;
-    if (!period.entry) session = undefined;
-    for (const step of steps) {
-      session = sessionIdIn(step) ?? session;
-      znode = znodeIn(step) ?? znode;
-    }
+    for (const step of steps) znode = znodeIn(step) ?? znode;
     const state = beliefByState[machineState];
     if (!state) return [];
-    const belief = { ...period, state, address, znode };
-    const close = state === 'holding' ? closes.get(session ?? '') : undefined;
-    if (!close || close.seq <= period.fromSeq || close.seq >= period.toSeq) return [belief];
+    const isBehind = state === 'waiting' && steps.some(({ to }) => /^queued\.(watching|waiting)/.test(to));
+    const belief = { ...period, state, address, znode, isBehind };
+    const close = state === 'holding' ? closeDuring(belief, sessions) : undefined;
+    if (!close) return [belief];
     // A client that closes its session knows that the lock goes with it, a moment before its lock machine is told.
     return [
       { ...belief, toMs: close.atMs, toSeq: close.seq },
