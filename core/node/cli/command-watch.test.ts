@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { readTrace } from '../../trace/ndjson.ts';
 import { statusPath, tracePath } from '../../trace/recording/watch-protocol.ts';
@@ -75,6 +75,15 @@ describe('with a program', { timeout: 60_000 }, () => {
     expect([exit, triesIn(readFileSync(out, 'utf8'))]).toEqual([1, 2]);
     expect(stdout).toContain('zootrope-recording');
     expect(existsSync(stdout.replace('done', '').trim())).toBe(false);
+  });
+
+  test('it saves the recording elsewhere if the program removes the folder of --out', async () => {
+    const doomed = mkdtempSync(join(folder, 'build-'));
+    const program = retryingProgram(`(await import('node:fs')).rmdirSync(${JSON.stringify(doomed)});`);
+    const { exit, stderr } = await startWatch('--out', join(doomed, 'run.ndjson'), '--', ...program).done;
+    const [, file = ''] = /recorded .* in (.*)\. To see it/.exec(stderr) ?? [];
+    expect([exit, triesIn(readFileSync(file, 'utf8'))]).toEqual([2, 2]);
+    rmSync(dirname(file), { recursive: true });
   });
 
   test.skipIf(isWindows).each([

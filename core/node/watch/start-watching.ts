@@ -1,6 +1,7 @@
 /** All of `zootrope watch` but the program: the folder that its processes record in, the server's observer, and the page. */
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
 import { writeTrace } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { followRecordings } from '../recording/recordings.ts';
@@ -16,12 +17,16 @@ export interface ProgramWatch {
   observe(connectString: string, access?: ServerAccess): Promise<void>;
   /** @param answerExample takes the requests of the example's buttons. @returns the page's address. @throws {PortError} */
   serve(port: number, answerExample?: PageSource['answer']): Promise<string>;
-  /** Ends the recording. @param exit the program's status. @returns the whole trace. */
-  finish(exit: number): Promise<Trace>;
+  /** Ends the recording. @param exit the program's status. @returns the whole trace, and the processes that have outlived it. */
+  finish(exit: number): Promise<{ trace: Trace; running: string[] }>;
   /** Tells the page where the trace has been saved. */
   saved(file: string): void;
   close(): Promise<void>;
 }
+
+/** After Ctrl-C, a script such as `npm start` often ends while the processes under it are still closing their sessions. */
+const lingerMs = 3000;
+const lingerPollMs = 50;
 
 /** @param defaultLock the lock to show unless the page chooses one; by default, the busiest. */
 export function startWatching(defaultLock: string | undefined): ProgramWatch {
@@ -64,9 +69,12 @@ export function startWatching(defaultLock: string | undefined): ProgramWatch {
       return page.url;
     },
     async finish(exit) {
+      const deadlineMs = performance.now() + lingerMs;
+      while (recordings.running().length > 0 && performance.now() < deadlineMs) await delay(lingerPollMs);
+      const running = recordings.running();
       await (stopping ??= stopRecording());
       status.exit = exit;
-      return traceOf();
+      return { trace: traceOf(), running };
     },
     saved(file) {
       status.out = file;

@@ -160,15 +160,16 @@
     padding-top: 10vh;
   }
   .heading {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
     padding: 4px 0 8px;
     overflow-wrap: anywhere;
   }
   /* The headline changes with the run, and what stands beneath it mustn't jump. */
   h1 {
-    box-sizing: content-box;
-    min-height: 3lh;
-    padding: 8px 0 4px;
-    font-size: clamp(18px, 1.6vw, 28px);
+    min-height: 2lh;
+    font-size: clamp(18px, 1.5vw, 28px);
     font-weight: 620;
     line-height: 1.15;
   }
