@@ -4,17 +4,17 @@ import type { ExampleControls } from '../../text/example-controls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { tracePath } from '../../trace/recording/watch-protocol.ts';
-import { startZootrope } from '../fixtures/zootrope.ts';
+import { startWatch } from '../watch/fixtures/watched.ts';
 
 const names = ['billing-1', 'billing-2', 'billing-3'];
 
 async function startExample() {
-  const { child, done } = startZootrope('watch', '--example', '--port', '0');
-  onTestFinished(() => void child.kill('SIGKILL'));
-  let printed = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (printed += String(chunk)));
-  await expect.poll(() => printed).toContain('replica.mjs');
-  const [origin] = /http:\/\/127\.0\.0\.1:\d+/.exec(printed)!;
+  const { child, done, printed, address } = startWatch('--example');
+  onTestFinished(async () => {
+    child.kill('SIGTERM');
+    await done;
+  });
+  const { origin } = new URL(await address());
   const trace = async (): Promise<Trace> => readTrace(await (await fetch(origin + tracePath)).text());
   const pids = async (): Promise<Record<string, number[]>> => (await trace()).header.recording!.pids;
   await expect.poll(async () => Object.keys(await pids()).sort(), { interval: 250 }).toEqual(names);
@@ -25,12 +25,11 @@ async function startExample() {
     await expect.poll(async () => (await press('freeze')).buttons[0]!.id).toBe('wake');
     return (await press('freeze')).buttons[0]!.label.replace('Wake ', '');
   }
-  const replicas = Object.values(await pids()).flat();
-  return { child, done, origin, trace, post, press, freeze, replicas, printed: () => printed };
+  return { child, done, origin, trace, post, press, freeze, printed };
 }
 
-test('the lock passes on from a frozen replica, and the breakers open while the bank is down', async () => {
-  const { child, done, trace, press, freeze, printed } = await startExample();
+test('the lock passes on from a frozen replica, and the breakers open while the service is broken', async () => {
+  const { trace, press, freeze, printed } = await startExample();
   /** Each machine's states, as `billing-1/lock held`, and each expiry on the server, in order. */
   const story = async (): Promise<string> =>
     (await trace()).records
@@ -43,34 +42,33 @@ test('the lock passes on from a frozen replica, and the breakers open while the 
 
   const frozen = await freeze();
   await expect.poll(story, slowly).toMatch(new RegExp(`expiry[^]*^(?!${frozen})billing-\\d/lock held`, 'm'));
-  expect(printed()).not.toContain(`${frozen}: `);
   await press('wake');
-  await expect.poll(printed).toContain(`${frozen}: `);
+  await printed('stdout', new RegExp(`${frozen}: lost`));
 
-  await press('bank-down');
+  await press('break');
   await expect.poll(story, slowly).toMatch(/breaker open/);
-  child.kill('SIGINT');
-  expect((await done).exit).toBe(0);
 });
 
-test.for(['SIGINT', 'SIGKILL'] as const)('%s leaves no replica behind, not even a frozen one', async (signal) => {
-  const { child, done, freeze, replicas } = await startExample();
+test.for([
+  ['SIGINT', 0],
+  ['SIGKILL', null],
+] as const)('%s leaves no replica behind, not even a frozen one', async ([signal, exit]) => {
+  const { child, done, freeze } = await startExample();
   await freeze();
   child.kill(signal);
   // The replicas share the command's output, which therefore closes only when all of them have ended.
-  await done;
-  expect(replicas).toHaveLength(3);
+  expect(await done).toMatchObject({ exit });
 });
 
 test('only the example’s own page can press its buttons', async () => {
   const { origin, post } = await startExample();
   const refused = [
-    await post('bank-down', { origin: 'http://localhost:1' }),
-    await post('bank-down', {}),
-    await fetch(`${origin}/watch/example/bank-down`),
+    await post('break', { origin: 'http://localhost:1' }),
+    await post('break', {}),
+    await fetch(`${origin}/watch/example/break`),
     await post('constructor'),
   ];
   expect(refused.map(({ status }) => status)).toEqual([403, 403, 405, 404]);
   const { buttons } = (await (await fetch(`${origin}/watch/example`)).json()) as ExampleControls;
-  expect(buttons.map(({ id }) => id)).toEqual(['freeze', 'bank-down']);
+  expect(buttons.map(({ id }) => id)).toEqual(['freeze', 'break']);
 });

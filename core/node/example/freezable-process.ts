@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 
 export interface FreezableProcess {
-  /** Blocks its event loop until `wake`, as a long garbage collection would. */
-  freeze(): void;
+  /** Blocks its event loop until `wake`, as a long garbage collection would. Resolves once it is frozen, or has ended. */
+  freeze(): Promise<void>;
   /** Call it once for each `freeze`. */
   wake(): void;
   kill(): void;
@@ -18,14 +19,15 @@ const freezer = `
 import { readSync } from 'node:fs';
 if (!process.connected) process.exit();
 process.on('disconnect', () => process.exit());
-process.on('message', () => {
+process.on('message', () => process.send('frozen', block));
+function block() {
   try {
     if (readSync(0, Buffer.alloc(1)) === 1) return;
   } catch {
     // On Windows, the end of the input is an error.
   }
   process.exit();
-});
+}
 process.channel.unref();
 `;
 
@@ -39,13 +41,17 @@ export function startFreezable(program: string, env: NodeJS.ProcessEnv): Freezab
   // A process that has just ended can be neither frozen nor woken, and `ended` reports that.
   const ignore = (): void => {};
   child.stdin?.on('error', ignore);
+  const ended = new Promise<number>((resolve) => {
+    child.on('exit', (status) => resolve(status ?? 0));
+    child.on('error', () => resolve(1));
+  });
   return {
-    freeze: () => void child.send('freeze', ignore),
+    async freeze() {
+      child.send('freeze', ignore);
+      await Promise.race([once(child, 'message'), ended]);
+    },
     wake: () => void child.stdin?.write('\n'),
     kill: () => void child.kill('SIGKILL'),
-    ended: new Promise((resolve) => {
-      child.on('exit', (status) => resolve(status ?? 0));
-      child.on('error', () => resolve(1));
-    }),
+    ended,
   };
 }

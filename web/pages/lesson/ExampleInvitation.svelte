@@ -6,7 +6,7 @@
 
   const words = {
     lock: { sight: 'a lock pass between three real processes', step: 'freeze the one that holds it' },
-    breaker: { sight: 'a breaker open in a real process', step: 'take down the bank that it calls' },
+    breaker: { sight: 'a breaker open in a real process', step: 'break the service that it calls' },
   };
   const { sight, step } = $derived(words[subject]);
 </script>

@@ -37,16 +37,23 @@
   section {
     display: grid;
     gap: 8px;
+    margin-top: 12px;
   }
-
+  /* A button's label changes, and its neighbour mustn't move. */
   .buttons {
-    display: flex;
-    flex-wrap: wrap;
+    display: grid;
+    grid-template-columns: 1fr 1fr;
     gap: 8px;
+    min-height: 40px;
   }
-
+  button {
+    min-width: 0;
+    padding-inline: 4px;
+  }
   p {
+    min-height: 3lh;
     margin: 0;
     color: var(--soft);
+    font: 15px/1.35 var(--sans);
   }
 </style>
