@@ -19,7 +19,7 @@ function attached(title: string, name: string): string {
 
 test.each(['lost lock', 'lost lock, with a check'])('%s: it names both replicas, and no timeout or retry', (title) => {
   expect(errorOf(title)).toMatch(
-    /billing-1 sends request 1 while holding \/nightly.*billing-1 loses \/nightly: its session expires.*billing-1 hangs up on request 1 after .*, because it has lost the lock.*billing-2 sends request 2 while holding \/nightly/s,
+    /billing-1 sends request 1 while holding \/nightly.*billing-1 loses \/nightly: its session expires.*billing-1 hangs up on request 1 after .* it has lost the lock.*billing-2 sends request 2 while holding \/nightly/s,
   );
   const figures = ['zootrope-service-figure', 'zootrope-figure'].map((name) => figureOf(attached(title, name)));
   for (const figure of figures) expect(figure).toMatch(/billing-1 to Bank: POST.*billing-2 to Bank: POST/);
@@ -35,7 +35,9 @@ test('a timeout and a retry that the recording has are told', () => {
 });
 
 test('a freeze is told', () => {
-  expect(errorOf('frozen')).toMatch(/billing-1 is frozen for .*billing-1 hangs up on request 1 .*lost the lock/s);
+  expect(errorOf('frozen')).toMatch(
+    /billing-2 is frozen for .*billing-2 hangs up on request 1 .*because it has lost the lock/s,
+  );
 });
 
 test('without a recording, it tells only what the service saw', () => {

@@ -112,7 +112,7 @@ function isUsed({ who, lock }: LockHolding, facts: ReadonlyMap<string, RequestFa
 }
 
 /**
- * It says “because” only if the recording names the cause, and “after” for what merely came first.
+ * It says “because” only if the recording names the cause, and otherwise what came first.
  *
  * @param events those of the request's process. @param endMs when the service saw its sender hang up.
  */
@@ -130,16 +130,16 @@ function reasonOf(
   );
   const lost = hasLost ? 'has lost the lock' : 'may have lost the lock';
   const { abandoned } = request;
-  if (abandoned && isInTime(abandoned.atMs)) {
-    if (abandoned.why === 'lockLost') return `because it ${lost}`;
-    if (abandoned.why === 'timeout') return 'because it has timed out';
-    if (abandoned.why === 'caller') return 'because its code has cancelled the call';
-    if (abandoned.why === 'policy') return 'because it has no more use for this try';
-  }
+  const why = abandoned && isInTime(abandoned.atMs) ? abandoned.why : undefined;
   // A process that is killed may have written its last line before the request's.
   const during = events.filter(({ fromMs }) => fromMs >= request.atMs - clockSlackMs && isInTime(fromMs));
   const has = (...types: ProcessEvent['type'][]): boolean => during.some(({ type }) => types.includes(type));
+  if (why === 'lockLost') return `because it ${lost}`;
+  if (why === 'timeout') return 'because it has timed out';
+  if (why === 'policy') return 'because it has no more use for this try';
+  // Code that stops when it loses a lock cancels its calls itself.
   if (has('doubt')) return `on learning that it ${lost}`;
+  if (why === 'caller') return 'because its code has cancelled the call';
   if (has('kill', 'exit')) return 'and its process has ended';
   return has('pause') ? 'having been frozen' : unknown;
 }
