@@ -12,7 +12,7 @@ import type { LockEffect, LockInput, WhyFailed } from '../../machines/lock/lock.
 import type { Intruder, Recipe } from '../../machines/lock/line.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Acl } from '../../zk/messages.ts';
-import { lockLost } from '../recorder/recorder.ts';
+import { lockLost } from '../recorder/shared-recording.ts';
 import { checkedController } from './checked-signal.ts';
 import { whenAborted } from './when-aborted.ts';
 import type { RecipeSession } from './session.ts';

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
@@ -46,6 +46,7 @@ test('who and open call a holder by its name', { timeout: 60_000 }, async () => 
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const trace = join(folder, 'locks.ndjson');
   await (await connectAna({ trace })).lock('/lock');
+  await expect.poll(() => readFileSync(trace, 'utf8')).toContain('"to":"held"');
   expect((await callZootrope('who', trial.connectString, '/lock', '--data')).stdout).toMatch(/^ana holds \/lock/);
   const { stdout } = await callZootrope('open', trace, '--json');
   expect(JSON.parse(stdout)).toMatchObject({ incidents: [{ holdings: [{ name: 'ana' }] }] });

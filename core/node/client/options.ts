@@ -34,7 +34,7 @@ export interface ClientOptions {
    * every third of the timeout. On by default, with every preset.
    */
   probeQuorum?: boolean;
-  /** A file to which the steps of locks, elections and registrations are appended. `zootrope open` draws it. */
+  /** A file that is kept up to date with a trace of this session, for the debugger, `figure`, `check` and `open`. */
   trace?: string;
 }
 
@@ -66,6 +66,7 @@ export const sessionEntries = {
   auth: v.optional(v.unknown()),
   tls: v.optional(v.unknown()),
   probeQuorum: v.optional(v.boolean('true or false')),
+  trace: v.optional(v.custom((file) => typeof file === 'string' || file instanceof URL, 'the name of a file')),
 };
 
 const clientOptions = strictOptions({
@@ -74,7 +75,6 @@ const clientOptions = strictOptions({
   closeWithinMs: wholeNumberOf('milliseconds'),
   maxRequestBytes: wholeNumberOf('bytes'),
   behaviour: v.optional(v.custom(isBehaviour, 'one of clientPresets, or an object with all its fields')),
-  trace: v.optional(v.custom((file) => typeof file === 'string' || file instanceof URL, 'the name of a file')),
 } satisfies Record<keyof ClientOptions, unknown>);
 
 const imitations = Object.values(clientPresets).filter((preset) => preset !== clientPresets.zooKeeper38);

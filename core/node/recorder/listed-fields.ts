@@ -67,12 +67,18 @@ function all(rule: Rule, names: string): Record<string, Rule> {
   return Object.fromEntries(names.split(/\s+/).map((name) => [name, rule]));
 }
 
-/** A timer's event has the name of its delay and its state. */
-function typeAmong(types: string): Rule {
-  return either(
-    oneOf(`${types} start-of-run join-of-run`),
-    text((type) => (type.startsWith('xstate.after.') ? type : 'unlisted')),
+/** @param shapes the fields of events and effects, by their types. A timer's event is named after its delay and its state. */
+function byType(shapes: Record<string, Record<string, Rule>>): Rule {
+  const type = text((value) => value);
+  const rules = new Map(
+    Object.entries({ ...shapes, 'start-of-run join-of-run': {} }).flatMap(([types, shape]) =>
+      types.split(/\s+/).map((each) => [each, fields({ type, ...shape })] as const),
+    ),
   );
+  return (value, vocabulary) => {
+    const given = String((value as Partial<Typed> | undefined)?.type);
+    return rules.get(given)?.(value, vocabulary) ?? { type: given.startsWith('xstate.after.') ? given : 'unlisted' };
+  };
 }
 
 // Sessions, locks, elections and registrations.
@@ -104,24 +110,31 @@ const request = fields({ ...operation, ops: listOf(fields(operation)) });
 const stat = fields({ ...all(number, 'czxid mzxid pzxid version cversion numChildren'), ephemeralOwner: sessionId });
 const result = { op, path, stat, children: listOf(child), error: zooKeeperError };
 const body = fields({ ...result, results: listOf(fields(result)) });
-const exchanged = { sessionId, timeoutMs: number, request, body, error: zooKeeperError, event: watchEvent, path };
+const requestId = text((id, vocabulary) => vocabulary.request(id));
 
-const zooKeeperMessage = fields({
-  type: typeAmong(
-    `submit close opened received disconnected connect disconnect send connected suspended expired authFailed closed replied
-    notified acquire release cancel revoke attend queued held doubted lost released unwelcome intruded puzzled failed start
-    resign lead stepDown withdraw`,
-  ),
-  ...exchanged,
-  ...all(number, 'server silentMs ahead token epoch'),
-  id: text((id, vocabulary) => vocabulary.request(id)),
-  by: oneOf('ensemble clock'),
-  why: oneOf(`expired deadline cancelled alreadyHeld intruded exhausted ${zooKeeperErrors}`),
-  message: fields({
-    type: oneOf('connect connected request reply notification'),
-    ...exchanged,
-    ...all(number, 'xid zxid lastZxidSeen'),
-  }),
+const wireMessage = byType({
+  'connect connected': { sessionId, timeoutMs: number, lastZxidSeen: number },
+  request: { xid: number, request },
+  reply: { xid: number, zxid: number, error: zooKeeperError, body },
+  notification: { event: watchEvent, path },
+});
+
+const zooKeeperMessage = byType({
+  'close opened disconnect suspended closed': {},
+  'acquire release cancel revoke attend released intruded puzzled start resign withdraw': {},
+  'send received': { message: wireMessage },
+  submit: { id: requestId, request },
+  replied: { id: requestId, error: zooKeeperError, body },
+  notified: { event: watchEvent, path },
+  connect: { server: number },
+  connected: { sessionId, timeoutMs: number },
+  disconnected: { silentMs: number },
+  expired: { by: oneOf('ensemble clock') },
+  authFailed: { error: zooKeeperError },
+  queued: { ahead: number },
+  'held doubted lost unwelcome': { token: number, path },
+  failed: { why: oneOf(`expired deadline cancelled alreadyHeld intruded exhausted ${zooKeeperErrors}`) },
+  'lead stepDown': { epoch: number },
 });
 
 // Policies.
@@ -133,17 +146,18 @@ const errorClass = oneOf(
   'error',
 );
 const address = text((name, vocabulary) => vocabulary.address(name));
+const call = text((name, vocabulary) => vocabulary.call(name));
 
-const policyMessage = fields({
-  type: typeAmong(
-    `call cancel settled draw drawn connected progressed reconfigured clockStepped isolate disable observe trip reset`,
-  ),
-  call: text((name, vocabulary) => vocabulary.call(name)),
-  from: address,
-  to: address,
-  ...all(number, 'leftMs attempt'),
-  ...all(flag, 'idempotent timedOut'),
-  outcome: fields({ type: oneOf('succeeded failed'), error: errorClass, definite: flag, retryAfterMs: number }),
+const policyMessage = byType({
+  'draw drawn reconfigured clockStepped isolate disable observe trip reset': {},
+  'connected progressed': { call },
+  call: { call, from: address, leftMs: number, attempt: number, idempotent: flag },
+  cancel: { call, timedOut: flag },
+  settled: {
+    call,
+    to: address,
+    outcome: fields({ type: oneOf('succeeded failed'), error: errorClass, definite: flag, retryAfterMs: number }),
+  },
 });
 
 // Settings.

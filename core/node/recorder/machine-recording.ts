@@ -1,7 +1,7 @@
 import type { MachineLine, StepLine } from '../../trace/recording/line.ts';
 import type { StepRecord, Typed } from '../../trace/record.ts';
 import { isPolicy, listedMessage, listedSettings, type Vocabulary } from './listed-fields.ts';
-import type { Recorder } from './recorder.ts';
+import type { Output, Recorder } from './recorder.ts';
 import { actorVocabulary, ListedPaths, ownVocabulary } from './vocabularies.ts';
 
 /** What is known about a machine when it starts. */
@@ -12,6 +12,8 @@ export interface MachineFacts extends Pick<MachineLine, 'machine' | 'name' | 'st
   continues?: MachineRecording | undefined;
   /** Whether it is an XState actor, to which the user can send events. */
   isActor?: boolean;
+  /** The file of a session's option `trace`. */
+  trace?: Output | undefined;
 }
 
 /** The timers in `set` are due at times on the clock of `atMs`. */
@@ -23,6 +25,7 @@ export class MachineRecording {
   readonly isPolicy: boolean;
   /** The session machine that this machine belongs to, which may be itself. A policy has none. */
   readonly owner: MachineRecording | undefined;
+  readonly trace: Output | undefined;
   readonly #recorder: Recorder;
   readonly #declared: Omit<MachineLine, 'at'>;
   /** The machines that its declaration mentions. */
@@ -34,9 +37,10 @@ export class MachineRecording {
   #check: 'none' | 'expected' | 'running' = 'none';
 
   constructor(recorder: Recorder, id: number, facts: MachineFacts) {
-    const { input, session, lock, continues, isActor, ...plain } = facts;
+    const { input, session, lock, continues, isActor, trace, ...plain } = facts;
     const { chroot = '', name } = input as { chroot?: string; name?: unknown };
     this.id = id;
+    this.trace = trace;
     this.#recorder = recorder;
     this.isPolicy = isPolicy(facts.machine);
     this.owner = (session ?? continues)?.owner ?? (this.isPolicy ? undefined : this);

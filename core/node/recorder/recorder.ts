@@ -9,6 +9,7 @@ import { beatMs, type Line, type Scope, type WhyAbandoned } from '../../trace/re
 import { every, hostNowMs } from './host-clock.ts';
 import { followHttpRequests } from './http-requests.ts';
 import { MachineRecording, type MachineFacts } from './machine-recording.ts';
+import { sharedRecording, type SharedRecording } from './shared-recording.ts';
 import { StepFiles } from './step-files.ts';
 
 /** Where lines go. None of its methods may throw. */
@@ -46,13 +47,13 @@ export class Recorder {
 
   add(output: Output): void {
     this.#outputs.add(output);
-    recording.active = this;
+    sharedRecording.active = this;
   }
 
   remove(output: Output): void {
     this.#outputs.delete(output);
     if (this.#outputs.size > 0) return;
-    recording.active = undefined;
+    sharedRecording.active = undefined;
     this.#stopFollowing?.();
     this.#stopFollowing = undefined;
     this.#scopes.disable();
@@ -119,38 +120,15 @@ export class Recorder {
   }
 }
 
-interface Recording {
-  /** It is undefined while nothing is recorded, which is all that the hooks then look at. */
-  active: Recorder | undefined;
-  created: Recorder | undefined;
-}
-
-/** Copies of the package in one thread share a recorder. The number changes whenever they could no longer do that. */
-const shared = Symbol.for('zootrope.recording.1');
-const host = (globalThis.process ?? {}) as { [shared]?: Recording } & Partial<NodeJS.Process>;
-const isFirstCopy = !host[shared];
-
-export const recording: Recording = host[shared] ?? { active: undefined, created: undefined };
-
 /** @returns the thread's recorder, which is active while it has an output. */
 export function threadRecorder(): Recorder {
-  return (recording.created ??= new Recorder());
+  return (sharedRecording.created ??= new Recorder());
 }
 
-/** Notes that a signal is aborted because its lock is lost or in doubt. @returns the reason. */
-export function lockLost<Reason extends object>(reason: Reason): Reason {
-  recording.active?.reasons.set(reason, 'lockLost');
-  return reason;
+function startedByEnvironment(): SharedRecording {
+  const folder = globalThis.process?.env?.['ZOOTROPE_RECORD'];
+  if (folder && !sharedRecording.created) threadRecorder().add(new StepFiles(folder));
+  return sharedRecording;
 }
 
-/** Runs the work that a lock protects. */
-export function underLock<Result>(lock: MachineRecording | undefined, work: () => Result): Result {
-  const recorder = recording.active;
-  return recorder && lock ? recorder.runIn({ ...recorder.scope(), lock }, work) : work();
-}
-
-if (isFirstCopy && host.getBuiltinModule) {
-  Object.defineProperty(host, shared, { value: recording });
-  const folder = host.env?.['ZOOTROPE_RECORD'];
-  if (folder) threadRecorder().add(new StepFiles(folder));
-}
+export const recording: Readonly<Pick<SharedRecording, 'active'>> = startedByEnvironment();

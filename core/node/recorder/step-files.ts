@@ -37,6 +37,9 @@ export class StepFiles implements Output {
   #writing: { chunk: Chunk | undefined; beats: number } | undefined;
   /** While the disk is slow or refuses lines, only a beat starts a write, and a beat doesn't keep the process alive. */
   #isBehind = false;
+  /** The latest change to the file `ID.behind`. They must reach the disk in order. */
+  #marking = Promise.resolve();
+  #hasWritten = false;
   #hasWarned = false;
   #hasExited = false;
   #gap: { fromMs: number; dropped: number } | undefined;
@@ -145,16 +148,20 @@ export class StepFiles implements Output {
   /** @throws if the disk took only a part of the chunk. */
   #written({ text }: Chunk, bytes: number): void {
     if (bytes < Buffer.byteLength(text)) throw new Error('the disk is full');
+    this.#hasWritten = true;
     this.#waiting.shift();
     this.#waitingBytes -= bytes;
   }
 
   #failed(error: NodeJS.ErrnoException): void {
     // Whoever reads the folder removes it when they have seen enough.
-    const isDismissed = error.code === 'ENOENT' && this.#open !== undefined;
+    const isDismissed = error.code === 'ENOENT' && this.#hasWritten;
     if (!this.#hasWarned && !isDismissed)
       process.emitWarning(`ZOOTROPE_RECORD: the recording can't be written, and may have a gap: ${error.message}`);
     this.#hasWarned = true;
+    // The next try opens the file again, in case the fault lies with the descriptor.
+    if (this.#open) this.#fs.close(this.#open.fd, ignore);
+    this.#open = undefined;
     this.#setBehind(true);
   }
 
@@ -163,8 +170,8 @@ export class StepFiles implements Output {
     if (isBehind === this.#isBehind) return;
     this.#isBehind = isBehind;
     const marker = `${this.#stem}.behind`;
-    if (isBehind) this.#fs.writeFile(marker, '', { mode: 0o600 }, ignore);
-    else this.#fs.unlink(marker, ignore);
+    const { writeFile, unlink } = this.#fs.promises;
+    this.#marking = this.#marking.then(() => (isBehind ? writeFile(marker, '') : unlink(marker))).catch(ignore);
   }
 
   #pathOf(file: number): string {

@@ -18,6 +18,7 @@
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *   wrappers CPU time of a call through each wrapper and machine, with 20,000 calls pending beside 200 (target: twice as
  *            much), and of the breaker beside opossum (twice as much) and cockatiel
+ *   recording CPU time of a call and of a lock, with recording off (no more than without a recorder) and on
  *   embeds   what each kind of <zootrope-figure> downloads, gzipped
  *   designs  a design's search, in runs a second and memory, and the CPU time to run and draw ten times the messages (12 times);
  *            once, the CPU time to break 28 classic bugs (no more than 0.6.0) and to search their fixes (0.7 of 0.6.0)
@@ -25,8 +26,8 @@
  *   overlaps only when named, since it takes 15 minutes: whether two clients hold one lock when links between three real
  *            servers fail, beside kazoo and Curator, and whether holders doubt when nothing fails
  *
- * --against compares `locks`, `frame`, `take`, `scrub`, `press`, `drag`, `calls`, `embeds` and `designs` with another checkout, which
- * must be built. --no-build uses dist/site as it is.
+ * --against compares `locks`, `frame`, `take`, `scrub`, `press`, `drag`, `calls`, `recording`, `embeds` and `designs` with another
+ * checkout, which must be built. --no-build uses dist/site as it is.
  * --row limits `wrappers` to a row, such as `retry`, or to a group of rows: `functions`, `actors` or `failures`.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
@@ -44,6 +45,7 @@ import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
 import { benchOverlaps } from './overlaps/overlaps.ts';
 import { benchPress } from './press.ts';
+import { benchRecording } from './recording.ts';
 import { benchScrub } from './scrub.ts';
 import { buildSite } from './site.ts';
 import { benchTake } from './take.ts';
@@ -65,6 +67,7 @@ const benches = {
   drag: benchDrag,
   calls: benchCalls,
   wrappers: benchWrappers,
+  recording: benchRecording,
   embeds: benchEmbeds,
   designs: benchDesigns,
   fixtures: benchFixtures,

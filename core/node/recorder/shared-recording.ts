@@ -1,0 +1,28 @@
+/** The recorder's state, apart from its code, which the recipes that also run in a lesson's sandbox can do without. */
+
+import type { MachineRecording } from './machine-recording.ts';
+import type { Recorder } from './recorder.ts';
+
+export interface SharedRecording {
+  /** It is undefined while nothing is recorded, which is all that the hooks then look at. */
+  active: Recorder | undefined;
+  created: Recorder | undefined;
+}
+
+/** Copies of the package in one thread share a recorder. Change the number whenever they could not. */
+const key = Symbol.for('zootrope.recording.1');
+const host: { [key]?: SharedRecording } = (globalThis as { process?: object }).process ?? {};
+
+export const sharedRecording: SharedRecording = (host[key] ??= { active: undefined, created: undefined });
+
+/** Notes that a signal is aborted because its lock is lost or in doubt. @returns the reason. */
+export function lockLost<Reason extends object>(reason: Reason): Reason {
+  sharedRecording.active?.reasons.set(reason, 'lockLost');
+  return reason;
+}
+
+/** Runs the work that a lock protects. */
+export function underLock<Result>(lock: MachineRecording | undefined, work: () => Result): Result {
+  const recorder = sharedRecording.active;
+  return recorder && lock ? recorder.runIn({ ...recorder.scope(), lock }, work) : work();
+}
