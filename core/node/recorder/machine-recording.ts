@@ -92,6 +92,11 @@ export class MachineRecording {
     this.#declared.state = to;
   }
 
+  /** Whether this lock is lost, or in doubt for a real reason. */
+  isDoubted(): boolean {
+    return this.#check !== 'running' && /^(doubtful|lost)/.test(this.#declared.state ?? '');
+  }
+
   /** The next `suspended` that this lock gets is feigned. */
   expectCheck(): void {
     this.#check = 'expected';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { createActor, emit, toPromise } from 'xstate';
+import { createActor, createMachine, emit, toPromise } from 'xstate';
 import type { Line } from '../../trace/recording/line.ts';
 import { connect } from '../client.ts';
 import { breakerCorrected, breakerMachine, circuitBreaker, hedge, http, retry } from '../machines/index.ts';
@@ -83,23 +83,29 @@ test('an abandoned try says why, also through another stack', async () => {
   expect(whys()).toEqual(['policy']);
 });
 
-test.each(['withLock', 'lock', 'lead'])('a try under %s is abandoned because the lock is lost', async (kind) => {
-  const lines = recordedLines();
-  const zoo = await ensemble();
-  const options = { name: 'ana', timeoutMs: 40_000 };
-  const losing = ({ signal }: { signal: AbortSignal }) => Promise.all([untilAborted(signal), zoo.fault('expire ana')]);
-  const under = ({ signal }: { signal: AbortSignal }) => retry(withContext(losing)).with({ signal })();
-  if (kind === 'withLock') {
-    const job = withLock(sessionOn(zoo.connectString, options), '/job', withRetry(losing));
-    await expect(toPromise(createActor(job).start())).rejects.toThrow('lost');
-  } else {
-    const zk = await connect(zoo.connectString, options);
-    onTestFinished(zk.close);
-    await expect(kind === 'lock' ? zk.lock('/job').then(under) : zk.lead('/job', under)).rejects.toThrow();
-  }
-  expect(ofKind(lines, 'abandoned')).toMatchObject([{ call: 'call#1.1', why: 'lockLost' }]);
-  expect(ofKind(lines, 'call')[0]!.lock).toBe(kind === 'lock' ? undefined : machine(lines, 'lock').id);
-});
+test.each(['withLock', 'withLock and a machine', 'lock', 'lead'])(
+  'a try under %s stops for a lost lock',
+  async (kind) => {
+    const lines = recordedLines();
+    const zoo = await ensemble();
+    const options = { name: 'ana', timeoutMs: 40_000 };
+    const losing = ({ signal }: { signal: AbortSignal }) =>
+      Promise.all([untilAborted(signal), zoo.fault('expire ana')]);
+    const under = ({ signal }: { signal: AbortSignal }) => retry(withContext(losing)).with({ signal })();
+    if (kind.startsWith('withLock')) {
+      const src = withRetry(losing);
+      const work = kind === 'withLock' ? src : (createMachine({ invoke: { src } }) as never);
+      const job = withLock(sessionOn(zoo.connectString, options), '/job', work);
+      await expect(toPromise(createActor(job).start())).rejects.toThrow('lost');
+    } else {
+      const zk = await connect(zoo.connectString, options);
+      onTestFinished(zk.close);
+      await expect(kind === 'lock' ? zk.lock('/job').then(under) : zk.lead('/job', under)).rejects.toThrow();
+    }
+    expect(ofKind(lines, 'abandoned')).toMatchObject([{ call: 'call#1.1', why: 'lockLost' }]);
+    expect(ofKind(lines, 'call')[0]!.lock).toBe(kind === 'lock' ? undefined : machine(lines, 'lock').id);
+  },
+);
 
 test('each lock belongs to its own session, and a chroot keeps its paths listed', async () => {
   const lines = recordedLines();

@@ -21,7 +21,8 @@ export interface Output {
 }
 
 export interface RecordedScope {
-  lock?: MachineRecording | undefined;
+  /** From the outermost to the nearest. */
+  locks?: readonly MachineRecording[] | undefined;
   within?: Scope['within'];
 }
 
@@ -102,7 +103,8 @@ export class Recorder {
   }
 
   /** @returns the fields that name a scope in a line, whose lock it declares. */
-  mention({ lock, within }: RecordedScope, at: number): Scope {
+  mention({ locks, within }: RecordedScope, at: number): Scope {
+    const lock = locks?.at(-1);
     lock?.declare(at);
     return { lock: lock?.id, within };
   }

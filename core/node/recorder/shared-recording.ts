@@ -21,8 +21,13 @@ export function lockLost<Reason extends object>(reason: Reason): Reason {
   return reason;
 }
 
+const deepestNesting = 4;
+
 /** Runs the work that a lock protects. */
 export function underLock<Result>(lock: MachineRecording | undefined, work: () => Result): Result {
   const recorder = sharedRecording.active;
-  return recorder && lock ? recorder.runIn({ ...recorder.scope(), lock }, work) : work();
+  if (!recorder || !lock) return work();
+  const { locks = [], within } = recorder.scope();
+  // Work that schedules its own next turn would otherwise nest for ever.
+  return recorder.runIn({ locks: [...locks.slice(-deepestNesting), lock], within }, work);
 }

@@ -30,14 +30,17 @@ export class StackRecording {
   trying<Result>(caller: Caller, call: string, run: () => Result): () => Result {
     const { recorder, id: stack } = this;
     recorder.write({ at: recorder.begin(), kind: 'try', stack, call });
-    return () => recorder.runIn({ lock: this.#calls.get(caller)?.lock, within: { stack, call } }, run);
+    return () => recorder.runIn({ locks: this.#calls.get(caller)?.locks, within: { stack, call } }, run);
   }
 
   /** The caller's signal was aborted with this reason. */
   cancelled(caller: Caller, reason: unknown): void {
+    const scope = this.#calls.get(caller);
     const isTimeout = (reason as Error | undefined)?.name === 'TimeoutError';
-    const why = this.recorder.reasons.get(reason as object) ?? (isTimeout ? 'timeout' : 'caller');
-    this.#calls.set(caller, { ...this.#calls.get(caller), why });
+    // A machine between the lock and this call is stopped, and cancels what it has invoked with a reason of its own.
+    const otherwise = scope?.locks?.some((lock) => lock.isDoubted()) ? 'lockLost' : 'caller';
+    const why = this.recorder.reasons.get(reason as object) ?? (isTimeout ? 'timeout' : otherwise);
+    this.#calls.set(caller, { ...scope, why });
   }
 
   /** @param reason what the try's own signal is aborted with, which the function may pass on to another stack. */

@@ -1,13 +1,24 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { collectWarnings } from '../fixtures/warnings.ts';
 import { circuitBreaker, retry } from '../machines/index.ts';
 import { temporaryFolder } from '../recording/temporary-folder.ts';
-import { linesIn, ofKind } from './fixtures/recorded-lines.ts';
+import { linesIn, ofKind, recordedLines } from './fixtures/recorded-lines.ts';
 import { threadRecorder } from './recorder.ts';
 import { StepFiles } from './step-files.ts';
 
@@ -35,8 +46,8 @@ async function makeCalls(count: number): Promise<void> {
   for (let made = 0; made < count; made++) await call();
 }
 
-function run(folder: string, program: string, before = '') {
-  const source = `${before}; const { retry } = await import('${machines}'); ${program}`;
+function run(folder: string, program: string) {
+  const source = `const { retry } = await import('${machines}'); ${program}`;
   const env = { ...process.env, ZOOTROPE_RECORD: folder };
   return spawnSync(process.execPath, ['--input-type=module', '-e', source], {
     env,
@@ -122,6 +133,31 @@ test('a missing folder costs one warning, and does not keep the process alive', 
   const { status, stderr } = run(join(onDisk(), 'missing'), 'for (let n = 0; n < 9; n++) await retry(() => {})()');
   expect(status).toBe(0);
   expect(stderr.match(/ZOOTROPE_RECORD/g)).toHaveLength(1);
+});
+
+test('a second copy of the package joins the recording of the first', () => {
+  const folder = onDisk();
+  const copy = onDisk();
+  cpSync(new URL('..', machines), join(copy, 'node'), { recursive: true, filter: (name) => !name.endsWith('.ts') });
+  writeFileSync(join(copy, 'package.json'), '{ "type": "module" }');
+  symlinkSync(resolve('node_modules'), join(copy, 'node_modules'), 'junction');
+  const other = pathToFileURL(join(copy, 'node/machines/index.js')).href;
+  run(folder, `const other = await import('${other}'); await retry(() => other.retry(() => {})())()`);
+  const [outer, inner] = ofKind(linesIn(folder), 'call');
+  expect(readdirSync(folder)).toHaveLength(1);
+  expect(inner).toMatchObject({ within: { stack: outer!.stack, call: 'call#1.1' } });
+});
+
+test('fake timers stop neither the clock of a recording nor its beats', async () => {
+  const lines = recordedLines();
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  await retry(() => {})();
+  vi.advanceTimersByTime(1e9);
+  vi.useRealTimers();
+  await expect.poll(() => ofKind(lines, 'beat').length).toBeGreaterThan(0);
+  expect(lines.at(-1)!.at - lines[0]!.at).toBeLessThan(1e6);
+  expect(ofKind(lines, 'beat').length).toBeLessThan(1000);
 });
 
 test('a worker thread has a recording of its own', () => {
