@@ -7,6 +7,8 @@ import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { readTrace } from '../../trace/ndjson.ts';
 import { statusPath, tracePath } from '../../trace/recording/watch-protocol.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
+import { refusingRelay } from '../fixtures/refusing-relay.ts';
+import { startEnsemble } from '../serve/start-ensemble.ts';
 import { retryingProgram, startWatch } from '../watch/fixtures/watched.ts';
 import { listenOnLoopback } from '../wire/loopback-http.ts';
 
@@ -31,12 +33,23 @@ describe('before the program starts', () => {
   test.each([
     ['takes a command', []],
     ['--example takes the place of a command', ['--example', ...program]],
+    ['put -- before your command', ['node', '--inspect', 'job.js']],
+    ['there is no such program', ['--port', '0', '--', 'zootrope-no-such-program']],
     ['--tls requires --on', ['--tls', ...program]],
     ['is not a path', ['--path', 'lock', ...program]],
     ['--on: ', ['--on', 'http://zk', ...program]],
     ['missing', ['--out', join(folder, 'missing', 'run.ndjson'), ...program]],
     ['--out takes the name of a file', ['--out', '-', ...program]],
   ])('it says "%s"', (why, args) => expectRefusal(args, 2, why));
+
+  test('it finds that the server refuses the observer', async () => {
+    const zoo = await startEnsemble();
+    onTestFinished(() => zoo.close());
+    const relay = await refusingRelay(zoo.connectString.split(',')[0]!);
+    onTestFinished(relay.close);
+    relay.refuse = ({ op }) => (op === 'addWatch' ? 'NoAuth' : undefined);
+    await expectRefusal(['--on', relay.hostPort, '--port', '0', ...program], 3, 'NoAuth');
+  });
 
   test('it finds that the port is taken', async () => {
     const other = await listenOnLoopback(0);
@@ -46,11 +59,6 @@ describe('before the program starts', () => {
 });
 
 describe('with a program', { timeout: 60_000 }, () => {
-  test('it says that there is no such program', async () => {
-    const { exit, stderr } = await startWatch('--', 'zootrope-no-such-program').done;
-    expect([exit, stderr]).toEqual([2, expect.stringContaining('there is no such program')]);
-  });
-
   test('it passes on the streams and the status, and keeps an earlier file if nothing was recorded', async () => {
     const out = join(folder, 'earlier.ndjson');
     writeFileSync(out, 'earlier');

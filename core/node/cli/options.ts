@@ -65,7 +65,10 @@ export function parseCommandLine(args: string[]): { values: Options; positionals
   } catch (error) {
     // Keeps Node's last line, without its advice on operands that start with a dash, which no command takes.
     const [message] = (error as Error).message.split('\n').at(-1)!.split('. To specify a positional');
-    const given = Object.keys(parseArgs({ args, options, strict: false }).values);
+    const { values, positionals } = parseArgs({ args, options, strict: false });
+    const given = Object.keys(values);
+    if (positionals[0] === 'watch' && args[1] === positionals[1] && !args.includes('--'))
+      throw new UsageError(`${message}; put -- before your command, as in: zootrope watch -- node --inspect job.js`);
     if (given.includes('strict'))
       throw new UsageError("--strict was removed, because whatever wasn't tested fails by default; leave it out");
     const meant = didYouMean(given.find((name) => !Object.hasOwn(options, name)) ?? '', Object.keys(options));

@@ -15,6 +15,7 @@ export type ServerAccess = Pick<ClientOptions, 'auth' | 'tls'>;
 
 /** Short, so that a silent server is soon given up. */
 const timeoutMs = 6000;
+const connectWithinMs = 4000;
 const retryMs = 500;
 const closeWithinMs = 2000;
 
@@ -34,7 +35,7 @@ export async function observeServer(
   let current: { zk: ZooKeeper; reports: ContenderReports } | undefined;
 
   async function begin(): Promise<void> {
-    const zk = await connect(connectString, { ...access, timeoutMs, closeWithinMs: retryMs });
+    const zk = await connect(connectString, { ...access, timeoutMs, connectWithinMs, closeWithinMs: retryMs });
     try {
       closing.signal.throwIfAborted();
       const reports = await reportContenders(zk, { chroot, knownLocks, observe, signal: closing.signal });

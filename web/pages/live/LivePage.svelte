@@ -172,6 +172,21 @@
     font-size: clamp(18px, 1.5vw, 28px);
     font-weight: 620;
     line-height: 1.15;
+    text-wrap: wrap;
+  }
+  /* A sentence that grew and shrank would resize the stage at every redraw. The list of steps has all of it. */
+  [data-live='live'] :global(.sentence p) {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+  @container player (max-width: 520px) {
+    [data-live='live'] :global(.sentence p) {
+      -webkit-line-clamp: 3;
+      line-clamp: 3;
+    }
   }
   p,
   label {
