@@ -222,6 +222,8 @@ export function clientTraceReader(name: string) {
   /** By the address of the machine that owns it. */
   const byActor = new Map<string, Ephemeral>();
   const entries = new Map<string, string>();
+  /** The addresses of the locks that were certain of their turn when they began to release it. */
+  const releasing = new Set<string>();
   let [startedAtMs, lastMs, session] = [0, 0, ''];
   let timeoutMs: number | undefined;
 
@@ -257,7 +259,7 @@ export function clientTraceReader(name: string) {
     timeoutMs = grantedMs ?? timeoutMs;
   }
 
-  function onStep(actor: string, event: Typed, to: string, effects: readonly Typed[]): void {
+  function onStep({ actor, event, from, to, effects }: RecordOf<'step'>): void {
     if (event.type === 'notified' && event['event'] === 'NodeDeleted' && !gone.has(event['path'] as string))
       gone.set(event['path'] as string, lastMs);
     if (isEntered(event)) {
@@ -271,10 +273,15 @@ export function clientTraceReader(name: string) {
         hold(byActor.get(actor) ?? addEphemeral(actor, effect['path'] as string, effect['token'] as number));
       if (effect.type === 'doubted') doubt(byActor.get(actor));
       if (effect.type === 'lost') endEphemeral(actor, endBy(event) ?? 'removed');
-      if (effect.type === 'released' || effect.type === 'failed') endEphemeral(actor, endBy(event) ?? 'released');
+      // `withLock` closes its own session as it releases, without waiting for the answer.
+      const isGivenBack = event.type === 'closed' && releasing.has(actor);
+      if (effect.type === 'released' || effect.type === 'failed')
+        endEphemeral(actor, isGivenBack ? 'released' : (endBy(event) ?? 'released'));
       if (isRegistering(effect)) entries.set(actor, (effect['request'] as { path: string }).path);
     }
     if (to === 'releasing') doubt(byActor.get(actor));
+    if (to !== 'releasing') releasing.delete(actor);
+    else if (from === 'held') releasing.add(actor);
     const entry = entries.get(actor);
     if (entry === undefined) return;
     if (to === 'registered' && !byActor.has(actor)) hold(addEphemeral(actor, entry, 0));
@@ -300,7 +307,7 @@ export function clientTraceReader(name: string) {
     add(record: TraceRecord): void {
       lastMs = startedAtMs + record.atMs;
       if (record.kind === 'session') meetSession(record.session, record.expiresMs && record.expiresMs - record.atMs);
-      if (record.kind === 'step') onStep(record.actor, record.event, record.to, record.effects);
+      if (record.kind === 'step') onStep(record);
     },
   };
 }
@@ -316,11 +323,14 @@ export function queuesOfTraces(traces: readonly ClientTrace[], isWanted: (path: 
   const goneMs = new Map<string, number>();
   for (const { gone } of traces)
     for (const [path, atMs] of gone) goneMs.set(path, Math.min(atMs, goneMs.get(path) ?? Infinity));
+  const sureUntilMs = new Map(traces.flatMap((trace) => [...trace.sureUntilMs]));
   const wanted = traces.flatMap(({ ephemerals }) => ephemerals).filter(({ path }) => isWanted(path));
   return [...groupBy(wanted, ({ path }) => queuePosition(path).parent)].map(([path, all]): EphemeralQueue => {
     const nextMs = nextHolders(all);
     const endMs = (own: Ephemeral) => Math.min(goneMs.get(own.path) ?? Infinity, nextMs.get(own) ?? Infinity);
-    const ephemerals = all.sort((a, b) => a.fromMs - b.fromMs).map((own) => withEnd(own, endMs(own)));
+    const ephemerals = all
+      .sort((a, b) => a.fromMs - b.fromMs)
+      .map((own) => withEnd(own, endMs(own), sureUntilMs.get(baseName(own.path))));
     // Clients that keep no trace may have been there, too.
     return { path, ephemerals, count: ephemerals.length, isWhole: false, recordsHolders: true };
   });
@@ -330,7 +340,10 @@ export function queuesOfTraces(traces: readonly ClientTrace[], isWanted: (path: 
  * A client learns late that its session has expired, and a killed one never does. Other clients' traces show when its
  * znode was gone.
  */
-function withEnd(ephemeral: Ephemeral, goneMs: number): Ephemeral {
+function withEnd(ephemeral: Ephemeral, goneMs: number, doubtedMs = Infinity): Ephemeral {
+  // A client that closes its session because it is in doubt never hears what became of its znode.
+  if (ephemeral.end === 'closed' && goneMs < doubtedMs && doubtedMs < ephemeral.toMs!)
+    return { ...ephemeral, toMs: goneMs, end: 'removed' };
   const isOpen = ephemeral.end === undefined || ephemeral.end === 'unseen';
   const isEarlier = isOpen ? goneMs < Infinity : ephemeral.end === 'expired' && goneMs < ephemeral.toMs!;
   return isEarlier ? { ...ephemeral, toMs: goneMs, end: 'expired' } : ephemeral;

@@ -29,7 +29,7 @@ export function claimsOfRecording(facts: RecordingFacts): RecordingClaim[] {
         verdict: trueBeliefs(facts),
       });
   }
-  if (processes.some(({ calls, breakers }) => calls.length + breakers.length > 0))
+  if (processes.some(({ calls }) => calls.length > 0) || facts.gaps.some(({ of }) => of === 'calls'))
     claims.push({ id: 'calls-succeed', statement: 'no call fails for good', verdict: callsSucceed(facts) });
   if (claims.length > 0) return claims;
   const gap = {
@@ -134,7 +134,7 @@ function callsSucceed({ processes, gaps }: RecordingFacts): Verdict {
 
 function timesOf(held: readonly BeliefPeriod[]): string {
   const { length } = held.filter(({ entry }) => !entry?.from?.startsWith('doubtful'));
-  return length === 1 ? 'once' : `${formatCount(length)} times`;
+  return length === 1 ? 'once' : length === 2 ? 'twice' : `${formatCount(length)} times`;
 }
 
 /** @returns what had befallen a process when its belief went wrong, as a sentence with a leading space. */

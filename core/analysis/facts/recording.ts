@@ -46,15 +46,11 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   const end = { atMs: trace.records.at(-1)?.atMs ?? 0, seq: Infinity };
   const faults = recordsOfKind(trace, 'fault');
   const steps = recordsOfKind(trace, 'step');
-  // A program may run for long before it first uses one of our machines.
-  const firstMs = trace.records.find((record) => record.kind !== 'step' || record.from !== null)?.atMs ?? 0;
-  const startMs = Math.min(Math.max(recording?.fromMs ?? 0, 1000 * Math.floor(firstMs / 1000)), end.atMs);
-  const start = { atMs: startMs, seq: trace.records.findLast(({ atMs }) => atMs < startMs)?.seq ?? -1 };
-  const isTrimmed =
-    (recording?.fromMs ?? 0) > 0 && (firstMs < startMs || faults.some(({ fault }) => fault['why'] === 'trimmed'));
-  const gaps = [...(isTrimmed ? [gapBefore(start)] : []), ...gapsIn(faults, end).filter(({ toMs }) => toMs > startMs)];
-  const stepsBy = groupBy(steps, ({ actor }) => participantOf(actor));
   const sends = recordsOfKind(trace, 'send').filter(({ to }) => to === 'service');
+  const recorded = gapsIn(faults, end);
+  const { start, isTrimmed } = historyStartOf(trace, recorded, sends[0]?.atMs ?? Infinity);
+  const gaps = [...(isTrimmed ? [gapBefore(start)] : []), ...recorded.filter(({ toMs }) => toMs > start.atMs)];
+  const stepsBy = groupBy(steps, ({ actor }) => participantOf(actor));
   const sendsBy = groupBy(sends, ({ actor }) => participantOf(actor));
   const members = Object.entries(cast).map(([address, member]) => ({ ...member, address }));
   const processes = [...groupBy(members, ({ address }) => participantOf(address))]
@@ -97,6 +93,25 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
     serverGaps,
   };
 });
+
+/** Skips the time in which there is nothing to draw, because it was trimmed or because the programs had yet to use our machines. */
+function historyStartOf(
+  { header, records }: Trace,
+  gaps: readonly GapPeriod[],
+  firstTryMs: number,
+): Pick<RecordingFacts, 'start' | 'isTrimmed'> {
+  const endMs = records.at(-1)?.atMs ?? 0;
+  const firstMs = records.find((record) => record.kind !== 'step' || record.from !== null)?.atMs ?? 0;
+  const keptMs = header.recording?.fromMs ?? 0;
+  const trimmed = gaps.filter(({ why }) => why === 'trimmed');
+  const lockMs = trimmed.find(({ of, fromMs }) => of === 'lock' && fromMs <= keptMs)?.toMs ?? 0;
+  const usedMs = 1000 * Math.floor(Math.max(firstMs, Math.min(lockMs, firstTryMs)) / 1000);
+  const atMs = Math.min(endMs, Math.max(keptMs, usedMs, lockMs <= firstTryMs ? lockMs : 0));
+  return {
+    start: { atMs, seq: records.findLast((record) => record.atMs < atMs)?.seq ?? -1 },
+    isTrimmed: firstMs < atMs || trimmed.some(({ fromMs }) => fromMs < atMs),
+  };
+}
 
 function gapBefore(start: RecordPlace): GapPeriod {
   return { ...periodBetween({ atMs: 0, seq: -2 }, start), of: 'all', why: 'trimmed', who: undefined };

@@ -12,7 +12,8 @@ const mostRows = 16;
 
 export function gapSpan({ fromMs, toMs, why }: GapPeriod): Span {
   const label = gapLabels[why];
-  return { fromMs, toMs, look: 'silent', tone: 'doubtful', label, short: 'gap', means: `a gap: ${label}`, says: label };
+  const tone = why === 'trimmed' ? 'done' : 'doubtful';
+  return { fromMs, toMs, look: 'silent', tone, label, short: 'gap', means: `a gap: ${label}`, says: label };
 }
 
 export function timesOf({ fromMs, toMs }: RecordedPeriod): Pick<Span, 'fromMs' | 'toMs'> {
@@ -20,7 +21,7 @@ export function timesOf({ fromMs, toMs }: RecordedPeriod): Pick<Span, 'fromMs' |
 }
 
 const marksByOutcome: Readonly<Record<TryOutcome, Omit<Mark, 'atMs'>>> = {
-  ok: { look: 'dot', tone: 'holds', says: 'succeeds' },
+  ok: { look: 'tick', tone: 'holds', says: 'succeeds' },
   failed: { look: 'stop', tone: 'harm', says: 'fails' },
   timedOut: { look: 'stop', tone: 'doubtful', says: 'times out' },
   cancelled: { look: 'stop', tone: 'done', says: 'is cancelled' },

@@ -48,7 +48,7 @@ export function openingOf({ facts, isLive }: Narrative): string {
   return [
     `This is a recording of ${who}${lock ? `, at the ${lock.isElection ? 'election' : 'lock'} ${lock.path}` : ''}.`,
     facts.isTrimmed && `What happened before ${formatDuration(start.atMs)} is left out.`,
-    lock && !isObserved && 'The server isn’t observed, so it shows only what each process believes.',
+    lock && !isObserved && 'The server isn’t observed, so the pictures show only what each process believes.',
   ]
     .filter(Boolean)
     .join(' ');

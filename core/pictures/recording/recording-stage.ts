@@ -35,6 +35,7 @@ export function recordingStage(narrative: Narrative): Stage {
     machines: recordedMachinesOf(facts, boxOf),
     ...(knowsServer && facts.lock!.permits === 1 && { lock: lockOf(facts, cards, boxOf) }),
     keepsNames: true,
+    isRecorded: true,
   };
 }
 

@@ -13,10 +13,18 @@ export function recordingSteps(narrative: Narrative, boxOf: BoxLookup): StageSte
   const { facts, passages, trace } = narrative;
   const focus = boxOf(facts.processes[0]?.name ?? '');
   const claims = new Set(facts.overlaps.map(({ fromSeq }) => fromSeq));
-  const steps = passages.map((passage) => ({
+  const steps = passages.map((passage): StageStep => ({
     ...stepOf(passage, boxOf),
     ...(claims.has(passage.seq) && { isHarm: true }),
   }));
+  // The processes have usually exited by the end, which would make an empty picture.
+  const telling = passages.findLastIndex(({ happenings }) => happenings.some(isDecisive));
+  const key =
+    steps[telling] ??
+    steps.findLast((_, index) =>
+      passages[index]!.happenings.some(({ tally }) => tally === 'takes' || tally === 'tries'),
+    );
+  if (key && claims.size === 0) key.isKey = true;
   const lastSeq = Math.max(trace.records.length - 1, (steps.at(-1) ?? facts.start).seq + 1);
   return [
     { ...facts.start, text: openingOf(narrative), focus, messages: [] },

@@ -160,7 +160,14 @@ function beliefLook({ belief, condition, isFalse }: Standing, words: LockWords):
   const { text, short, tone } = beliefStatus(belief, words);
   const look: Look = { look: belief === 'holding' ? 'bar' : 'thin', tone, label: text, short, says: text };
   if (isFalse) Object.assign(look, { wrong: true, label: `thinks it still ${words.holds}`, short: 'is wrong' });
-  return isFrozen ? { ...look, look: 'hatched', says: 'frozen' } : look;
+  if (!isFrozen) return look;
+  return {
+    ...look,
+    look: 'hatched',
+    label: `frozen: ${look.label}`,
+    short: isFalse ? 'frozen, wrong' : 'frozen',
+    says: 'frozen',
+  };
 }
 
 function sessionLook({ session, condition }: Standing): Look {

@@ -79,5 +79,5 @@ function tellGap({ start }: RecordingFacts, gap: GapPeriod): Happening[] {
   if (toSeq <= from.seq) return [];
   const party = who ?? (of === 'calls' ? partyIds.service : partyIds.zookeeper);
   const label = `Gap: ${why === 'unobserved' ? 'the server is not observed' : `${gapLabels[why]} (${part})`} ${length}`;
-  return [{ ...from, who: party, text: `Gap: ${reasons[why]}`, label, weight: 'gap' }];
+  return [{ ...from, who: party, text: `The recording has a gap here. ${reasons[why]}`, label, weight: 'gap' }];
 }

@@ -33,6 +33,8 @@ export interface Stage {
   keepsNames?: boolean;
   /** It is one of a story's runs, which share a layout, and whose waits are long enough to watch. */
   isStory?: boolean;
+  /** It shows somebody's own processes. Their cards have no code, and stand in a row. */
+  isRecorded?: boolean;
   /** Its columns run the other way, with ZooKeeper at the left and what is at stake at the right. */
   isMirrored?: boolean;
   /** For a finished run that plays in continuous time. */
@@ -554,6 +556,8 @@ export interface StageStep extends Instant {
   isHarm?: boolean;
   /** A fault begins or ends in this step, or the scenario hangs or slows something. */
   isFault?: boolean;
+  /** A still picture of a run without harm shows this step. */
+  isKey?: boolean;
   /** A state or a belief changes in this step. */
   isChange?: boolean;
   /** Sentences on what a text's `expect` lines name, if it happens in this step or before the next. */

@@ -74,6 +74,6 @@ export function everyMoment(stage: Stage): Omit<Shown, 'draw'> {
 /** @returns the first step that an `expect` names, preferably one with harm; or else the first harm. */
 export function keyStep({ steps }: Stage): number | undefined {
   const named = steps.slice(1, -1).filter(({ expected }) => expected);
-  const step = named.find(({ isHarm }) => isHarm) ?? named[0] ?? steps.find(({ isHarm }) => isHarm);
+  const step = named.find(({ isHarm }) => isHarm) ?? named[0] ?? steps.find(({ isHarm, isKey }) => isHarm ?? isKey);
   return step && steps.indexOf(step);
 }

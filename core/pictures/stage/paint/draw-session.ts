@@ -80,7 +80,11 @@ export function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: Stag
   const [x, size] = [at[0] + radius + 6, plan.sizes.text];
   const look = hasEnded ? 'strong ink' : tone === 'waits' ? 'strong waits' : '';
   const texts = [`${name}: ${value}`, `${label}: ${value}`, age || value];
-  writeFitting(scene, texts, [x, baseline(at[1], size)], { look, size, width: cell.x + cell.width - x - 2 });
+  writeFitting(scene, texts, [x, baseline(at[1], size)], {
+    look,
+    size,
+    width: cell.x + cell.width - x + (scene.stage.isRecorded ? 12 : -2),
+  });
 }
 
 /** @returns what the dial says, for one that is too small to say it itself. */

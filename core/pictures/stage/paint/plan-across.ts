@@ -31,6 +31,7 @@ export function suitsAcross(stage: Stage): boolean {
     return box.kind === 'card' && partsInBox(stage, box).length === 0 ? 4 : 2;
   };
   return (
+    !(stage.isRecorded && stage.boxes.length > 2) &&
     stage.wires.length > 0 &&
     stage.wires.every(({ between }) => Math.abs(placeOf(between[0]) - placeOf(between[1])) === 1) &&
     columns.every((column) => column.every((box) => column.length <= mostBeside(box)))

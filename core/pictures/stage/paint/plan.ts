@@ -40,7 +40,8 @@ export function planStage(
   const isAcross = stage.steps.length > 0 || code ? hasColumns(stage, drawing, width) : stage.wires.length > 0;
   const groups = code ? listedGroups(stage, isAcross) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
-  const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(320, widest + 70)) : width;
+  const wanted = stage.isRecorded ? 0 : Math.max(320, widest + 70);
+  const listingWidth = chart ? Math.min(width - chartRoom.width - 8, wanted) : width;
   const listings = planCode(groups, listingWidth, isPhone);
   const least = isAcross
     ? leastAcross(stage, isPhone)

@@ -28,7 +28,8 @@ const keys: readonly Key[] = [
     text: 'time until ZooKeeper expires a session',
     look: 'line holds medium',
     draw: drawDot,
-    isPossibleIn: ({ boxes }) => boxes.some((box) => box.kind === 'zookeeper' && box.sessions.length > 0),
+    isPossibleIn: ({ boxes }) =>
+      boxes.some((box) => box.kind === 'zookeeper' && box.sessions.some(({ from, to }) => from.seq !== to?.seq)),
     isLasting: true,
   },
   {
