@@ -10,7 +10,7 @@ export class RecordingTail {
   readonly #id: string;
   #file = 0;
   #offset = 0;
-  /** The time of the last line, or of the earliest moment at which there can have been one. */
+  /** The time of the last line. At first it is when the folder was last read, which says nothing about a recording that is older. */
   #lastMs: number;
   #hasSkipped = false;
   hasExited = false;
@@ -34,8 +34,8 @@ export class RecordingTail {
     for (const file of this.sizes.keys()) if (!files.includes(file)) this.sizes.delete(file);
     for (const file of files.filter((file) => file >= this.#file).sort((a, b) => a - b)) {
       if (file > this.#file) {
-        // The previous file may have grown before it was deleted.
-        this.#hasSkipped ||= file > this.#file + 1 || !files.includes(this.#file);
+        // The previous file may end in a torn line, or may have grown before it was deleted.
+        this.#hasSkipped ||= file > this.#file + 1 || this.sizes.get(this.#file) !== this.#offset;
         this.#file = file;
         this.#offset = 0;
       }
@@ -66,7 +66,8 @@ export class RecordingTail {
   #parse(text: string, lines: Line[]): void {
     const line = lineIn(text);
     if (!line) return void (this.#hasSkipped = true);
-    if (this.#hasSkipped) lines.push({ kind: 'gap', at: line.at, fromMs: Math.min(this.#lastMs, line.at), dropped: 0 });
+    const fromMs = this.#lastMs <= line.at ? this.#lastMs : -Infinity;
+    if (this.#hasSkipped) lines.push({ kind: 'gap', at: line.at, fromMs, dropped: 0 });
     this.#hasSkipped = false;
     this.#lastMs = line.at;
     this.hasExited ||= line.kind === 'exit';

@@ -49,7 +49,7 @@ export interface Episode {
 }
 
 export function slotOf({ process, name, key, index }: Place): string {
-  return JSON.stringify([process.number, name, key, index]);
+  return `${process.number} ${index} ${name}/${key}`;
 }
 
 /** @returns `held` for `held.watching`, and `connected` for `connected.hearing + connected.sending`. */

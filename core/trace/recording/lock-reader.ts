@@ -20,8 +20,6 @@ export class LockReader implements MachineReader {
   readonly #session: SessionReader | undefined;
   readonly #input: MachineLine['input'];
   #turn: (Thread & { lock: LockHistory }) | undefined;
-  /** Its first step, which waits for its first turn. Until then, its address may belong to another lock. */
-  #first: RecordedStep | undefined;
 
   constructor(scribe: Scribe, declared: MachineLine, session: SessionReader | undefined) {
     this.declared = declared;
@@ -47,8 +45,8 @@ export class LockReader implements MachineReader {
     const { at, event, from, to, effects } = step;
     this.state = to;
     if (isBetweenTurns(to) && !this.#turn) {
-      if (from === null) this.#first = step;
-      else if (this.place && from !== to) this.#writeBetweenTurns(step, this.place);
+      // A lock has no address before its first turn.
+      if (this.place && from !== to) this.#writeBetweenTurns(step, this.place);
       return;
     }
     // A lock that joins a running session is only told of it.
@@ -78,8 +76,7 @@ export class LockReader implements MachineReader {
     const turn = { ...beginThread(lock.track), lock };
     this.#turn = turn;
     this.#session?.turns.set(this.path, turn);
-    if (this.#first && this.#first.at > atMs - 1) this.#scribe.writeStep(turn, this.place, this.#first);
-    this.#first = undefined;
+
     return turn;
   }
 

@@ -50,7 +50,10 @@ export class Merger {
   add(recording: string, line: Line): void {
     let reader = this.#readers.get(recording);
     if (!reader) {
-      const life = new ProcessLife(++this.#processes, line.kind === 'gap' ? line.fromMs : line.at);
+      const life = new ProcessLife(
+        ++this.#processes,
+        line.kind === 'gap' && line.fromMs > -Infinity ? line.fromMs : line.at,
+      );
       reader = new ProcessReader(new Scribe(this.#ledger, this.#locks, life));
       this.#readers.set(recording, reader);
       this.#firstLineMs = Math.min(this.#firstLineMs, life.fromMs);

@@ -4,7 +4,7 @@ import type { Typed } from '../record.ts';
 import { Calls } from './calls.ts';
 import { CompanionReader } from './companion-reader.ts';
 import { restingStateOf } from './entry.ts';
-import type { CallLine, Line, MachineLine, RequestLine, StepLine } from './line.ts';
+import type { CallLine, GapLine, Line, MachineLine, RequestLine, StepLine } from './line.ts';
 import { LockReader } from './lock-reader.ts';
 import { briefThread, type MachineReader, type Scribe } from './machine-reader.ts';
 import { PolicyReader } from './policy-reader.ts';
@@ -20,8 +20,11 @@ export class ProcessReader {
   readonly #calls: Calls;
   readonly #machines = new Map<number | undefined, MachineReader>();
   #forgetsAt = mostMachines;
-  /** After a gap: the machines that haven't been declared again yet. Those that won't be have come to rest in the gap. */
-  #gap: { toMs: number; missing: Set<MachineReader> } | undefined;
+  /**
+   * After a gap: the machines that haven't been declared again yet. Those that won't be have come to rest in the gap. That doesn't
+   * hold after a damaged line, because the process knows nothing of the damage and restates nothing.
+   */
+  #gap: { toMs: number; isRestated: boolean; missing: Set<MachineReader> } | undefined;
 
   constructor(scribe: Scribe) {
     this.life = scribe.process;
@@ -30,11 +33,12 @@ export class ProcessReader {
   }
 
   read(line: Line): void {
-    if (line.kind === 'gap') return this.#skip(line.fromMs, line.at);
+    if (line.kind === 'gap') return this.#skip(line);
     this.life.wrote(line.at);
     if (line.kind !== 'machine' && line.kind !== 'process') this.#closeGap();
     switch (line.kind) {
       case 'process':
+        if (this.#gap) this.#gap.isRestated = true;
         return void Object.assign(this.life, { pid: line.pid, thread: line.thread, isPrompt: line.isPrompt });
       case 'machine':
         return this.#declare(line);
@@ -128,15 +132,19 @@ export class ProcessReader {
     this.#scribe.write(briefThread(ledger.requests), at, place, { kind: 'send', to: 'http', message });
   }
 
-  #skip(fromMs: number, toMs: number): void {
+  #skip({ fromMs, at: toMs, dropped }: GapLine): void {
     this.life.dropped(fromMs, toMs);
     this.#calls.finishAll(fromMs);
-    this.#gap = { toMs, missing: new Set([...this.#machines.values()].filter(({ isAtRest }) => !isAtRest)) };
+    this.#gap = {
+      toMs,
+      isRestated: dropped > 0,
+      missing: new Set([...this.#machines.values()].filter(({ isAtRest }) => !isAtRest)),
+    };
   }
 
   #closeGap(): void {
     if (!this.#gap) return;
-    for (const machine of this.#gap.missing)
+    for (const machine of this.#gap.isRestated ? this.#gap.missing : [])
       this.#restate(machine, this.#gap.toMs, restingStateOf(machine.declared.machine), []);
     this.#gap = undefined;
   }

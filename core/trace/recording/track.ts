@@ -172,17 +172,18 @@ function lastStepsAmong(entries: readonly Entry[]): Entry[] {
   return [...new Set(last.values())].sort((a, b) => a.id - b.id);
 }
 
-/** Forgets the machines that have no kept entry, apart from the latest few that aren't at rest. */
+/** Forgets the machines that have no kept entry, apart from the latest few that aren't at rest at the end of a gap. */
 function pruned(gaps: readonly TrimmedPeriod[], kept: readonly Entry[]): TrimmedPeriod[] {
   const places = new Set(kept.flatMap(({ place }) => place ?? []));
   const wanted = new Set(Array.from(places, slotOf));
   const lingering = new Set<string>();
-  for (const { place, body } of gaps.flatMap(({ lastSteps }) => lastSteps)) {
-    const slot = slotOf(place!);
-    lingering.delete(slot);
-    const isResting = body.kind === 'step' && topStateOf(body.to) === restingStateOf(place!.machine);
-    if (!isResting && !wanted.has(slot) && !place!.process.end) lingering.add(slot);
-  }
+  for (const { toMs, lastSteps } of gaps)
+    for (const [slot, { place, body }] of new Map(lastSteps.map((step) => [slotOf(step.place!), step]))) {
+      const isResting = body.kind === 'step' && topStateOf(body.to) === restingStateOf(place!.machine);
+      if (isResting || wanted.has(slot) || (place!.process.end?.atMs ?? Infinity) < toMs) continue;
+      lingering.delete(slot);
+      lingering.add(slot);
+    }
   for (const slot of [...lingering].slice(-mostLingering)) wanted.add(slot);
   return gaps.map((gap) => ({ ...gap, lastSteps: gap.lastSteps.filter(({ place }) => wanted.has(slotOf(place!))) }));
 }
