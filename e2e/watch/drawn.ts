@@ -2,6 +2,10 @@
 import { recordingOf } from '../../core/analysis/facts/recording.ts';
 import type { TryOutcome } from '../../core/analysis/facts/recording/calls.ts';
 import type { Interval } from '../../core/analysis/facts/steps.ts';
+import { usesLock } from '../../core/pictures/recording/standing.ts';
+import { partyIds, stranger } from '../../core/pictures/recording/wording.ts';
+import type { Lane, Span, Timeline } from '../../core/pictures/timeline/timeline.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import type { Drawn } from './match.ts';
 
@@ -44,4 +48,48 @@ export function drawnOf(trace: Trace, nameOf: NameOf): Drawn[] {
       ];
     }),
   ];
+}
+
+/** The kinds that `drawnInLanes` reads. */
+export const laneKinds: readonly string[] = ['holder', 'belief', 'false belief', 'overlap', 'breaker'];
+
+/** The same once more, from the spans of the timeline, in case they stray from the facts. */
+export function drawnInLanes({ lanes, bands }: Timeline, trace: Trace, nameOf: NameOf): Drawn[] {
+  const { zeroMs } = trace.header.recording!;
+  const contenders = recordingOf(trace).processes.filter(usesLock);
+  const period = (kind: string, what: string, { fromMs, toMs }: Interval): Drawn => {
+    return { kind, what, fromMs: zeroMs + fromMs, toMs: zeroMs + toMs };
+  };
+  const inLane = ({ id, spans: all }: Lane): Drawn[] => {
+    const spans = all.filter(({ look }) => look !== 'silent' && look !== 'gap' && look !== 'none');
+    if (id === partyIds.zookeeper)
+      return joined(spans, ({ look }) => look === 'ghost').map((span) => {
+        const who = span.says.replace(/’s$/, '');
+        return period('holder', nameOf(who === stranger ? undefined : who), span);
+      });
+    const name = nameOf(participantOf(id));
+    if (id.includes('/breaker')) return spans.map((span) => period('breaker', `${name} ${span.says}`, span));
+    if (!contenders.some((process) => process.name === id)) return [];
+    const held = spans.filter(({ tone }) => tone === 'holds');
+    return [
+      ...joined(held).map((span) => period('belief', name, span)),
+      ...joined(held.filter(({ wrong }) => wrong)).map((span) => period('false belief', name, span)),
+    ];
+  };
+  return [
+    ...lanes.flatMap(inLane),
+    ...bands.map((band) => period('overlap', band.between.map(nameOf).sort().join(' and '), band)),
+  ];
+}
+
+/** A span is split where its look changes, as when its process freezes. */
+function joined(spans: readonly Span[], continues: (span: Span) => boolean = () => true): Span[] {
+  const whole: Span[] = [];
+  for (const span of spans) {
+    const last = whole.at(-1);
+    if (last?.toMs === span.fromMs && continues(span) && (span.look !== 'ghost' || last.says === span.says))
+      last.toMs = span.toMs;
+    else whole.push({ ...span });
+  }
+  return whole;
 }

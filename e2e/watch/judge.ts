@@ -1,16 +1,19 @@
 /** Compares the pictures of a recording with the truth, in both directions. */
 import { recordingOf } from '../../core/analysis/facts/recording.ts';
 import type { GapPeriod } from '../../core/analysis/facts/recording/gaps.ts';
+import { recordedRun } from '../../core/embedding/fence/recorded-run.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { drawnOf } from './drawn.ts';
+import { drawnInLanes, drawnOf, laneKinds } from './drawn.ts';
 import { factsOf } from './facts.ts';
-import { type Drawn, type Fact, match } from './match.ts';
+import { type Drawn, type Fact, match, type Matching } from './match.ts';
 import type { Bracket, Truth } from './truth.ts';
 
 export interface Judgement {
   agreed: Drawn[];
   /** The kind of each thing that happened, and that the picture leaves open. */
   unknown: string[];
+  /** Whether the bound on the history has left something out. */
+  isTrimmed: boolean;
   disagreements: string[];
 }
 
@@ -33,26 +36,45 @@ export function judge(trace: Trace, truth: Truth, path: string, isLive: boolean)
     const isNameless = life?.style === 'wrappers' || !life?.log.some(({ type }) => type === 'believes');
     return life && (isNameless || shown!.replace(/ \(\d+\)$/, '') === life.name) ? life.name : (shown ?? 'unknown');
   };
-  const holes = gaps.map(({ of, who, fromMs, toMs }): Hole => {
-    return { kinds: hidden[of], who: who && nameOf(who), during: [zeroMs + fromMs, zeroMs + toMs] };
+  const holes = gaps.map(({ of, who, why, fromMs, toMs }): Hole => {
+    return {
+      kinds: hidden[of],
+      who: who && nameOf(who),
+      during: [zeroMs + fromMs, zeroMs + toMs],
+      isTrimmed: why === 'trimmed',
+    };
   });
   const facts = factsOf(truth, path)
     .flatMap((fact) => (isLive ? asOf(fact, zeroMs + end.atMs) : fact))
     .flatMap((fact) => cutBy(holes, fact));
-  const { agreed, invented, missed, unknown } = match(drawnOf(trace, nameOf), facts);
+  const inFacts = match(drawnOf(trace, nameOf), facts);
+
+  // Where the history has a long gap, the timeline shows only one side of it.
+  const { figure } = recordedRun(trace);
+  const margins: Bracket[] = [
+    [-Infinity, zeroMs + (figure.startMs ?? 0)],
+    [zeroMs + figure.endMs, Infinity],
+  ];
+  const offAxis = holes.some(({ isTrimmed }) => isTrimmed)
+    ? margins.map((during) => ({ kinds: laneKinds, who: undefined, during, isTrimmed: true }))
+    : [];
+  const onAxis = facts.filter(({ kind }) => laneKinds.includes(kind)).flatMap((fact) => cutBy(offAxis, fact));
+  const inLanes = match(drawnInLanes(figure, trace, nameOf), onAxis);
 
   const time = (ms: number | undefined): string => (ms === undefined ? '' : (ms - zeroMs).toFixed(1));
   const range = (bracket: Bracket | undefined): string => bracket?.map(time).join('…') ?? '';
-  const vague = agreed.filter(({ what }) => what.endsWith('unknown'));
+  const complaints = ({ invented, missed }: Matching): string[] => [
+    ...invented.map(
+      ({ kind, what, fromMs, toMs }) => `invented ${kind}: ${what}, from ${time(fromMs)} to ${time(toMs)}`,
+    ),
+    ...missed.map(({ kind, what, from, to }) => `missed ${kind}: ${what[0]}, from ${range(from)} to ${range(to)}`),
+  ];
+  const isVague = ({ what }: Drawn): boolean => what.endsWith('unknown');
   return {
-    agreed: agreed.filter((item) => !vague.includes(item)),
-    unknown: [...unknown, ...vague].map(({ kind }) => kind),
-    disagreements: [
-      ...invented.map(
-        ({ kind, what, fromMs, toMs }) => `invented ${kind}: ${what}, from ${time(fromMs)} to ${time(toMs)}`,
-      ),
-      ...missed.map(({ kind, what, from, to }) => `missed ${kind}: ${what[0]}, from ${range(from)} to ${range(to)}`),
-    ],
+    agreed: inFacts.agreed.filter((item) => !isVague(item)),
+    unknown: [...inFacts.unknown, ...inFacts.agreed.filter(isVague)].map(({ kind }) => kind),
+    isTrimmed: offAxis.length > 0,
+    disagreements: [...complaints(inFacts), ...complaints(inLanes).map((text) => `the timeline has ${text}`)],
   };
 }
 
@@ -70,6 +92,8 @@ interface Hole {
   kinds: readonly string[];
   who: string | undefined;
   during: Bracket;
+  /** It is left out to bound the history, and not for lack of evidence. */
+  isTrimmed: boolean;
 }
 
 /** Where the picture admits a gap, it may show a fact in pieces or not at all. Each piece must still lie within the fact. */
@@ -82,5 +106,6 @@ function cutBy(holes: readonly Hole[], fact: Fact): Fact[] {
   if (cuts.length === 0) return [fact];
   const what = fact.kind === 'try' ? [...fact.what, leftOpen(fact)] : fact.what;
   const piece: Fact = { ...fact, what, from: whole, ...(fact.to && { to: whole }), is: 'possible' };
-  return [{ ...piece, is: fact.is === 'possible' ? 'possible' : 'unrecorded' }, ...cuts.map(() => ({ ...piece }))];
+  const isUnknown = fact.is !== 'possible' && !cuts.some(({ isTrimmed }) => isTrimmed);
+  return [{ ...piece, is: isUnknown ? 'unrecorded' : 'possible' }, ...cuts.map(() => ({ ...piece }))];
 }

@@ -81,6 +81,7 @@ describe(`in ${runCount} runs of real processes under faults`, needs(findPosix()
     const said = agreed.map(({ what }) => what).join('\n');
     for (const words of [' try 2 ', ' failed', ' timedOut', ' cancelled', ' rejected', ' open', ' half-open'])
       expect(said).toContain(words);
+    expect(saved().some(({ isTrimmed }) => isTrimmed)).toBe(true);
     // Without this, a picture that drew one long gap would pass.
     expect(unknown.length).toBeLessThan(agreed.length / 10);
   });

@@ -38,6 +38,10 @@ export interface Plan {
   seed: number;
   replicas: Replica[];
   strikes: Strike[];
+  /** Between two rounds of a process. */
+  pauseMs: number;
+  /** The run goes on until the service has had this many calls. */
+  leastCalls: number;
   /** How the service answers its next call. */
   nextAnswer: () => { status: number; afterMs: number };
 }
@@ -56,9 +60,11 @@ export function planOf(seed: number): Plan {
     const forMs = kind === 'freeze' ? between(1700, 2200) : kind === 'stutter' ? between(50, 500) : between(200, 1400);
     return { kind, target: at === 0 || draw() < 0.6 ? 'caller' : 'other', forMs, thenMs: between(100, forMs + 300) };
   });
-  const nextAnswer = () => ({
-    status: answer() < 0.35 ? 503 : 200,
-    afterMs: answer() < 0.1 ? 450 : 30 + answer() * 90,
-  });
-  return { seed, replicas, strikes, nextAnswer };
+  // A hurried run has turns of a few milliseconds, and so many of them that its history is trimmed.
+  const isHurried = seed % 10 === 7;
+  const nextAnswer = () => {
+    const status = answer() < (isHurried ? 0.1 : 0.35) ? 503 : 200;
+    return { status, afterMs: isHurried ? 0 : answer() < 0.1 ? 1.5 * tryTimeoutMs : 30 + answer() * 90 };
+  };
+  return { seed, replicas, strikes, pauseMs: isHurried ? 1 : 80, leastCalls: isHurried ? 200 : 0, nextAnswer };
 }

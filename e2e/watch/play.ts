@@ -46,14 +46,8 @@ export async function play(plan: Plan, recordings: string): Promise<Played> {
     shots.push({ path, isLive, ndjson: writeTrace(followed.trace({ path })) });
 
   function start(replica: Replica): void {
-    const args = [
-      replica.style,
-      replica.name,
-      server.connectString,
-      service.url,
-      String(sessionTimeoutMs),
-      String(tryTimeoutMs),
-    ];
+    const times = [sessionTimeoutMs, tryTimeoutMs, plan.pauseMs].map(String);
+    const args = [replica.style, replica.name, server.connectString, service.url, ...times];
     const child = spawn(process.execPath, ['--no-warnings', join(import.meta.dirname, 'replica.js'), ...args], {
       env: { ...process.env, ZOOTROPE_RECORD: recordings, LOGS: logs },
       stdio: ['pipe', 'inherit', 'inherit'],
@@ -86,6 +80,7 @@ export async function play(plan: Plan, recordings: string): Promise<Played> {
       if (strike === plan.strikes[0]) shoot(paths[0]!, true);
     }
     await Promise.all(lasting);
+    await service.until(() => service.callCount() >= plan.leastCalls || all.every(({ killed }) => killed));
     for (const { child } of all) child.stdin!.end();
     await Promise.all(all.map(({ exited }) => exited));
     const crashed = all.find(({ child, killed }) => !killed && child.exitCode !== 0);
@@ -146,10 +141,11 @@ async function inflict(
 async function startService({ nextAnswer }: Plan) {
   const calls = new EventEmitter();
   const callers = new Set<number>();
-  let outages = 0;
+  let [outages, callCount] = [0, 0];
   const server = createServer(({ url }, response) => {
     const { status, afterMs } = outages > 0 ? { status: 503, afterMs: 5 } : nextAnswer();
     setTimeout(() => response.writeHead(status).end(), afterMs);
+    callCount++;
     callers.add(Number(url!.slice(1)));
     calls.emit('call', Number(url!.slice(1)));
   });
@@ -158,6 +154,7 @@ async function startService({ nextAnswer }: Plan) {
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     callers,
+    callCount: (): number => callCount,
     async until(isMet: () => boolean): Promise<void> {
       while (!isMet()) await nextCall();
     },

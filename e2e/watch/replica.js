@@ -1,7 +1,7 @@
 /**
  * Calls a service under a lock, again and again, until its standard input ends:
  *
- *   node replica.js STYLE NAME CONNECT_STRING SERVICE_URL SESSION_TIMEOUT_MS TRY_TIMEOUT_MS
+ *   node replica.js STYLE NAME CONNECT_STRING SERVICE_URL SESSION_TIMEOUT_MS TRY_TIMEOUT_MS PAUSE_MS
  *
  * It knows nothing of the recording. It notes what it sees through the package's public API in its own log.
  */
@@ -11,7 +11,7 @@ import { createActor, toPromise } from 'xstate';
 import { circuitBreaker, retry, withBreaker, withContext, withRetry } from '../../dist/core/node/machines/index.js';
 import { note } from './own-log.js';
 
-const [style, name, connectString, service, sessionTimeoutMs, tryTimeoutMs] = process.argv.slice(2);
+const [style, name, connectString, service, sessionTimeoutMs, tryTimeoutMs, pauseMs] = process.argv.slice(2);
 const sessionOptions = { name, timeoutMs: Number(sessionTimeoutMs) };
 const retryOptions = {
   totalCalls: 3,
@@ -29,7 +29,7 @@ async function repeat(round) {
   while (!isFinishing) {
     // A round fails whenever a fault strikes, and the next round starts afresh.
     await round().catch(() => {});
-    await sleep(80);
+    await sleep(Number(pauseMs));
   }
 }
 
