@@ -61,6 +61,12 @@ test('shows a gap for a damaged line, for a torn one and for a missing file, but
   expect(told(recordings.trace()).filter((word) => word === 'dropped')).toHaveLength(3);
 });
 
+test('shows a gap for a line of another shape', async () => {
+  const { recordings, append, opening } = await setUp();
+  append(0, opening() + line({ kind: 'step', id: 1 }) + step('open'));
+  expect(told(recordings.trace())).toEqual(['dropped', 'open']);
+});
+
 test.runIf(process.platform === 'linux')(
   'tells a stopped process from a killed one',
   async () => {

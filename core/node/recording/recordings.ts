@@ -3,6 +3,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Trace } from '../../trace/record.ts';
+import type { Line } from '../../trace/recording/line.ts';
 import { Merger, type TraceQuery } from '../../trace/recording/merger.ts';
 import type { Observation } from '../../trace/recording/observation.ts';
 import { every, hostNowMs } from '../recorder/host-clock.ts';
@@ -55,7 +56,7 @@ export function followRecordings(folder: string): Recordings {
     let atMs = -Infinity;
     const news = tail.read(numbers).map((line) => {
       atMs = Math.max(atMs, line.at);
-      return { atMs, tell: () => merger.add(id, line) };
+      return { atMs, tell: () => addOrSkip(merger, id, line) };
     });
     if (state !== 'gone' && !tail.hasExited)
       return [...news, { atMs, tell: () => merger.alive(id, nowMs, { isStopped: state === 'stopped', isBehind }) }];
@@ -103,6 +104,15 @@ export function followRecordings(folder: string): Recordings {
       isClosed = true;
     },
   };
+}
+
+/** A line of another shape, as another version of the recorder may write, leaves a gap. It must not end the watched program. */
+function addOrSkip(merger: Merger, id: string, line: Line): void {
+  try {
+    merger.add(id, line);
+  } catch {
+    merger.add(id, { kind: 'gap', at: line.at, fromMs: line.at, dropped: 0 });
+  }
 }
 
 function noFiles(): RecordingFiles {

@@ -86,8 +86,8 @@ class RecordWriter {
     if (!place) return this.#znode(entry);
     const address = this.#addresses.byPlace.get(place)!;
     const cause = this.#seqs.get(entry.cause) ?? null;
-    // The send was trimmed, and the arrival has no message of its own.
-    if (body.kind === 'arrive' && !body.message && cause === null) return;
+    // An arrival says nothing without its send, which was trimmed.
+    if (body.kind === 'arrive' && cause === null) return;
     if (body.kind === 'step') {
       if (isOnlyForState && body.to === 'idle' && (this.#states.get(address) ?? 'idle') === 'idle') return;
       this.#states.set(address, body.to);

@@ -103,7 +103,7 @@ test('a bounded trace says nothing that the unbounded one doesn’t, and lacks n
   const scripts = fc.array(move, { minLength: 100, maxLength: 250, size: 'max' });
   let trimmed = 0;
   let compared = 0;
-  const property = fc.property(scripts, fc.constantFrom(0.03, 0.1, 0.2), (script, scale) => {
+  const property = fc.property(scripts, fc.constantFrom(0.02, 0.05, 0.1), (script, scale) => {
     const scene = play(script);
     const [whole, bounded] = [scene.trace({}, Infinity), scene.trace({}, scale)];
     const gaps = gapsIn(bounded);
@@ -164,7 +164,7 @@ test('a freeze and an expiry outlast a minute of 50 calls and 5 turns a second, 
   const trace = scene.trace();
   expect(incident(trace)).toEqual(before);
   expect(before.join()).toMatch(/"to":"open".*"pause".*"expired".*"to":"lost"/);
-  expect(trace.records.length).toBeLessThan(3000);
+  expect(trace.records.length).toBeLessThan(5400);
 });
 
 test('a holder stays a holder through an hour of pings', () => {
@@ -195,6 +195,6 @@ test('thousands of processes, locks and unfinished calls leave a small trace', (
   for (let call = 0; call < 2000; call++) burst.call();
   const trace = scene.trace();
   expect(trace.header.recording!.locks.length).toBeLessThanOrEqual(32);
-  expect(trace.records.length).toBeLessThan(3000);
+  expect(trace.records.length).toBeLessThan(6000);
   expect(gapsIn(trace).find(({ of }) => of === 'calls')).not.toHaveProperty('toMs');
 });

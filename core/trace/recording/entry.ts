@@ -21,8 +21,8 @@ export interface Place extends CastMember {
   index: number;
   /** The history of its session, without which its own records can't be understood. */
   session?: Episode | undefined;
-  /** Set for a session that a lock has used. Such a session appears only beside its lock. */
-  servesLock?: boolean;
+  /** The path of the first lock that has used a session. Such a session appears only beside its locks. */
+  firstLock?: string;
 }
 
 export interface Entry {

@@ -6,8 +6,8 @@ import { ObserverLog } from './observer-log.ts';
 import { Roster } from './roster.ts';
 import { Track } from './track.ts';
 
-/** In records. A trace shows one lock, so it has about 3,000 in all. */
-const budgets = { calls: 1200, lock: 1200, sessions: 300, messages: 300, requests: 1000 };
+/** In records. A trace shows one lock, so it has about 5,000 in all. */
+const budgets = { calls: 3000, lock: 1800, sessions: 300, messages: 300, requests: 1000 };
 const mostLeases = 300;
 
 export class Ledger {

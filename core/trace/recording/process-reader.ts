@@ -4,7 +4,7 @@ import type { Typed } from '../record.ts';
 import { Calls } from './calls.ts';
 import { CompanionReader } from './companion-reader.ts';
 import { restingStateOf } from './entry.ts';
-import type { CallLine, GapLine, Line, MachineLine, RequestLine, StepLine } from './line.ts';
+import type { CallLine, GapLine, Line, MachineLine, ProcessLine, RequestLine, StepLine } from './line.ts';
 import { LockReader } from './lock-reader.ts';
 import { briefThread, type MachineReader, type Scribe } from './machine-reader.ts';
 import { PolicyReader } from './policy-reader.ts';
@@ -38,8 +38,7 @@ export class ProcessReader {
     if (line.kind !== 'machine' && line.kind !== 'process') this.#closeGap();
     switch (line.kind) {
       case 'process':
-        if (this.#gap) this.#gap.isRestated = true;
-        return void Object.assign(this.life, { pid: line.pid, thread: line.thread, isPrompt: line.isPrompt });
+        return this.#beginFile(line);
       case 'machine':
         return this.#declare(line);
       case 'step':
@@ -69,6 +68,14 @@ export class ProcessReader {
     this.#calls.finishAll(atMs);
   }
 
+  /** A file declares every machine that it mentions, so the sessions and locks that are at rest can be forgotten. */
+  #beginFile({ pid, thread, isPrompt }: ProcessLine): void {
+    Object.assign(this.life, { pid, thread, isPrompt });
+    if (this.#gap) this.#gap.isRestated = true;
+    for (const [id, machine] of this.#machines)
+      if (machine.isAtRest && !(machine instanceof PolicyReader)) this.#machines.delete(id);
+  }
+
   #step(line: StepLine): void {
     const machine = this.#machines.get(line.id);
     if (!machine) return this.life.dropped(line.at, line.at);
@@ -88,7 +95,7 @@ export class ProcessReader {
     const effects: Typed[] = [];
     if (granted && state.startsWith('connected')) effects.push({ type: 'connected', ...granted });
     if (znode !== undefined && state.startsWith('held')) effects.push({ type: 'held', path: znode });
-    const isNews = machine.state === null ? state !== 'idle' : state !== machine.state;
+    const isNews = machine.state === null ? state !== restingStateOf(line.machine) : state !== machine.state;
     if (isNews || (wasMissing && effects.length > 0))
       this.#restate(machine, this.#gap?.toMs ?? line.at, state, effects);
   }

@@ -47,8 +47,8 @@ export function select(ledger: Ledger, { locks, period, withRequests }: Wanted):
   const lastSteps = [calls, ...ofLocks, ...ofSessions].flatMap((excerpt) => excerpt.lastSteps);
   const sessions = new Set([...entries, ...lastSteps].map(({ place }) => place?.session));
   for (const entry of ofSessions.flatMap((excerpt) => excerpt.entries)) {
-    const { servesLock, session } = entry.place!;
-    if (servesLock && !sessions.has(session)) continue;
+    const { firstLock, session } = entry.place!;
+    if (firstLock !== undefined && !sessions.has(session) && !locks.some(({ path }) => path === firstLock)) continue;
     entries.add(entry);
     sessions.add(session);
   }

@@ -54,9 +54,9 @@ export class SessionReader implements MachineReader {
 
   /** The sessions of different locks get different places, so that each picture needs as few addresses as possible. */
   serve(lock: string): void {
-    if (this.place.servesLock || this.isAtRest) return;
+    if (this.place.firstLock !== undefined || this.isAtRest) return;
     this.#scribe.vacate(this.place);
-    Object.assign(this.place, this.#scribe.take({ ...this.place, key: `session ${lock}`, servesLock: true }));
+    Object.assign(this.place, this.#scribe.take({ ...this.place, key: `session ${lock}`, firstLock: lock }));
   }
 
   causeOf(event: Typed): number | undefined {
@@ -90,7 +90,7 @@ export class SessionReader implements MachineReader {
     const isRoutine = !isChange && (to.startsWith('connected') || event.type === 'submit');
     // A probe of the lease does the job of a ping, and is told as one.
     const told = isProbe ? asPing(step) : step;
-    this.#write(isRoutine ? this.#threadFor(isProbe ? undefined : subject) : this.#life, told, message);
+    this.#write(isRoutine ? this.#threadFor(isProbe ? undefined : subject) : this.#life, told);
     if (to === 'closed') this.abandon(at);
   }
 
@@ -111,17 +111,11 @@ export class SessionReader implements MachineReader {
     this.#life.track.end(this.#life.episode);
   }
 
-  #write(thread: Thread, step: RecordedStep, message: Typed | undefined): void {
-    const { at, event, effects } = step;
-    const arrival =
-      message && this.#scribe.write(thread, at, this.place, { kind: 'arrive', from: 'ensemble', message });
-    const entry = this.#scribe.writeStep(thread, this.place, step, arrival?.id ?? this.causeOf(event));
-    this.emitted(effects, entry);
-    for (const effect of effects) {
-      if (effect.type === 'connected' && this.#lease) this.#lease.connected ??= entry;
-      const sent = effect.type === 'send' ? (effect['message'] as Typed | undefined) : undefined;
-      if (sent) this.#scribe.write(thread, at, this.place, { kind: 'send', to: 'ensemble', message: sent }, entry.id);
-    }
+  /** The step's event and effects have the messages, so they get no records of their own, which would double a turn's size. */
+  #write(thread: Thread, step: RecordedStep): void {
+    const entry = this.#scribe.writeStep(thread, this.place, step, this.causeOf(step.event));
+    this.emitted(step.effects, entry);
+    if (this.#lease && step.effects.some(({ type }) => type === 'connected')) this.#lease.connected ??= entry;
   }
 
   #threadFor(subject: unknown): Thread {
