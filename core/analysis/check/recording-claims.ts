@@ -19,8 +19,10 @@ export function claimsOfRecording(facts: RecordingFacts): RecordingClaim[] {
   const claims: RecordingClaim[] = [];
   if (lock) {
     const { path, permits, isElection } = lock;
-    const many = permits > 1 ? `more than ${permits}` : 'two';
-    const statement = `${many} of the recorded processes never believe at once that they ${isElection ? 'lead' : 'hold'} ${path}`;
+    const statement =
+      permits > 1
+        ? `at most ${permits} recorded processes at a time believe that they hold ${path}`
+        : `at most one recorded process at a time believes that it ${isElection ? 'leads' : 'holds'} ${path}`;
     claims.push({ id: 'one-holder', statement, verdict: oneHolder(facts) });
     if (isObserved)
       claims.push({
@@ -89,7 +91,7 @@ function outlastingDeaths({ processes }: RecordingFacts): BeliefPeriod[] {
 function trueBeliefs(facts: RecordingFacts): Verdict {
   const lapse = longestOf(facts.falseBeliefs);
   if (lapse) {
-    const says = `${lapse.who} believed that it held ${facts.lock!.path} without its znode, ${whenOf(lapse)}.`;
+    const says = `${lapse.who} believed that it ${facts.lock!.isElection ? 'led' : 'held'} ${facts.lock!.path} without its znode, ${whenOf(lapse)}.`;
     return { status: 'broken', says: says + causeOf(facts, lapse.who!, lapse) };
   }
   const held = facts.processes.flatMap(({ beliefs }) => beliefs.filter(({ state }) => state === 'holding'));

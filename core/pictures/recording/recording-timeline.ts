@@ -30,7 +30,10 @@ export function recordingTimeline(narrative: Narrative): Timeline {
   ];
   const bands = facts.overlaps.map((overlap): Band => {
     const label = facts.lock?.isElection ? 'both think they lead' : 'both think they hold it';
-    return { ...timesOf(overlap), between: overlap.between, label, short: 'both claim it' };
+    // The painter adds the band's length, which is then only that of the part that was seen.
+    const isPartial = overlap.isTornFrom ?? overlap.isTornTo;
+    const words = isPartial ? { label: 'both are seen to claim it' } : { label, short: 'both claim it' };
+    return { ...timesOf(overlap), between: overlap.between, ...words };
   });
   return {
     startMs,
@@ -77,19 +80,30 @@ function shownPeriodOf({ facts, passages, isLive }: Narrative) {
   return { fromMs: shown.fromMs, toMs: Math.max(shown.toMs, shown.fromMs + 1), notes };
 }
 
+/** A span that meets a gap gets a torn edge, and no length, since it may have lasted longer. */
 function laneWithin(whole: Lane, startMs: number, endMs: number): Lane {
-  const lane = laneUntil(whole, endMs);
+  const { faults: all = [], ...lane } = laneUntil(whole, endMs);
+  const gaps = whole.spans.filter(({ look }) => look === 'silent');
+  const withTears = (span: Span): Span => {
+    const from = span.fromMs < startMs || gaps.some(({ toMs }) => toMs === span.fromMs);
+    const to = gaps.some(({ fromMs }) => fromMs === span.toMs);
+    return {
+      ...span,
+      fromMs: Math.max(span.fromMs, startMs),
+      ...((from || to) && span.look !== 'silent' && { isTorn: { from, to } }),
+    };
+  };
   const isShown = ({ atMs }: { atMs: number }): boolean => atMs >= startMs && atMs <= endMs;
-  const faults = (lane.faults ?? []).filter(({ fromMs, toMs }) => toMs > startMs && fromMs < endMs);
+  const faults = all.filter(({ fromMs, toMs }) => toMs > startMs && fromMs < endMs);
   return {
     ...lane,
     spans: lane.spans
       .filter(({ toMs }) => toMs > startMs)
-      .map((span) => ({ ...span, fromMs: Math.max(span.fromMs, startMs) }))
+      .map(withTears)
       .sort((a, b) => a.fromMs - b.fromMs),
     marks: lane.marks.filter(isShown),
     notes: (lane.notes ?? []).filter(isShown),
-    faults,
+    ...(faults.length > 0 && { faults }),
   };
 }
 
@@ -100,16 +114,21 @@ function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
   const looks = computed(start, [holders, gaps], (now) => {
     const turns = valueAt(holders, now) ?? [];
     const names = formatList(turns.map(({ who }) => who ?? stranger));
-    return { names, paths: turns.map(({ path }) => path).join(), isHidden: Boolean(valueAt(gaps, now)?.length) };
+    return {
+      names,
+      count: turns.length,
+      paths: turns.map(({ path }) => path).join(),
+      isHidden: Boolean(valueAt(gaps, now)?.length),
+    };
   });
-  const spans = stretchesOf(looks, end).flatMap(({ value: { names, isHidden }, ...period }): Span[] => {
+  const spans = stretchesOf(looks, end).flatMap(({ value: { names, count, isHidden }, ...period }): Span[] => {
     if (isHidden) return [];
     if (names === '') return [{ ...timesOf(period), look: 'gap', tone: 'done', label: 'free', says: 'nobody’s' }];
     const label = lock!.isElection ? `led by ${names}` : `held by ${names}`;
     const words = {
       label,
       short: names,
-      shortest: `…${names.slice(-4)}`,
+      shortest: count === 1 ? `…${names.slice(-4)}` : `${count} hold`,
       says: `${names}’s`,
       means: `ZooKeeper has given ${it} to somebody`,
     };
@@ -125,6 +144,7 @@ function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
     id: partyIds.zookeeper,
     name: lock!.path,
     spans: [...spans, ...serverGaps.map(gapSpan)],
+    marks: expiries.map(({ atMs }) => ({ atMs, look: 'stop', tone: 'done', says: 'a session expires' })),
     notes: expiries.map(({ atMs, who }) => ({
       atMs,
       text: `${who ?? stranger}’s session expires`,
@@ -135,11 +155,16 @@ function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
 
 function beliefLane({ standings, words }: Narrative, process: RecordedProcess): Lane {
   const hasLock = usesLock(process);
-  const changes = standings.get(process)!.map(([atMs, , standing]) => ({
-    atMs,
-    ...(hasLock ? beliefLook(standing, words) : sessionLook(standing)),
-  }));
-  const losses = process.beliefs.filter(({ state, entry }) => entry && (state === 'lost' || state === 'failed'));
+  // A state that the process is found in has begun before the history does.
+  const changes = standings
+    .get(process)!
+    .map(([atMs, , standing], index) => ({
+      atMs: index === 0 ? -1 : atMs,
+      ...(hasLock ? beliefLook(standing, words) : sessionLook(standing)),
+    }));
+  const losses = process.beliefs.filter(
+    ({ state, entry }) => entry && (state === 'lost' || state === 'failed' || state === 'leaving'),
+  );
   const lane: Lane = {
     ...emptyLane,
     id: process.name,
@@ -159,15 +184,9 @@ function beliefLook({ belief, condition, isFalse }: Standing, words: LockWords):
     return { ...blank, says: condition === 'running' ? '' : condition };
   const { text, short, tone } = beliefStatus(belief, words);
   const look: Look = { look: belief === 'holding' ? 'bar' : 'thin', tone, label: text, short, says: text };
-  if (isFalse) Object.assign(look, { wrong: true, label: `thinks it still ${words.holds}`, short: 'is wrong' });
-  if (!isFrozen) return look;
-  return {
-    ...look,
-    look: 'hatched',
-    label: `frozen: ${look.label}`,
-    short: isFalse ? 'frozen, wrong' : 'frozen',
-    says: 'frozen',
-  };
+  if (isFalse)
+    Object.assign(look, { wrong: true, label: `thinks it still ${words.holds}`, short: `thinks it ${short}` });
+  return isFrozen ? { ...look, look: 'hatched', says: 'frozen' } : look;
 }
 
 function sessionLook({ session, condition }: Standing): Look {

@@ -21,7 +21,7 @@ export function finishedStrip(timeline: Timeline): Strip {
 
 function rowOf(
   { id, name, rows, spans, marks, stairs, limit, cells }: Lane,
-  { keepsNames, scale = 1 }: Timeline,
+  { keepsNames, scale = 1, isRecorded }: Timeline,
 ): StripRow {
   const head = { id, name, short: keepsNames ? name : shortName(name) };
   if (cells) return { ...head, kind: 'cells', cells };
@@ -44,9 +44,14 @@ function rowOf(
   return {
     ...head,
     kind: 'bars',
-    bars: spans.filter(({ look }) => look !== 'none').map(barOf),
+    bars: spans.filter(({ look }) => look !== 'none').map((span) => barOf(isRecorded ? withFreezeNamed(span) : span)),
     marks: marks.map((mark) => ({ ...mark, isLarge: marks.length <= mostLargeMarks })),
   };
+}
+
+/** A timeline names a freeze on a bracket, which a strip has no room for. */
+function withFreezeNamed(span: Span): Span {
+  return span.look === 'hatched' ? { ...span, label: `frozen: ${span.label}`, short: `frozen: ${span.short}` } : span;
 }
 
 function barOf(span: Span): StripBar {

@@ -3,7 +3,15 @@ import { groupBy } from '../../../collections/group-by.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { RecordOf } from '../../../trace/record.ts';
 import type { Step } from '../steps.ts';
-import { commonPart, covers, endPeriod, periodBetween, type RecordedPeriod, type RecordPlace } from './periods.ts';
+import {
+  commonPart,
+  covers,
+  endPeriod,
+  finishOf,
+  periodBetween,
+  type RecordedPeriod,
+  type RecordPlace,
+} from './periods.ts';
 import { type BeliefPeriod, type RecordedProcess, sessionIdIn, znodeIn } from './process.ts';
 
 /** A contender's znode, from its creation to its deletion, or the part of that time in which it holds the lock. */
@@ -106,7 +114,7 @@ export function falseBeliefsOf(processes: readonly RecordedProcess[], znodes: re
   const byPath = groupBy(znodes, ({ path }) => path);
   return claimsOf(processes).flatMap((claim) => {
     const znode = byPath.get(claim.znode ?? '')?.findLast(({ fromSeq }) => fromSeq < claim.toSeq);
-    const lapse = znode && commonPart(claim, { ...claim, fromMs: znode.toMs, fromSeq: znode.toSeq });
+    const lapse = znode && commonPart(claim, { ...claim, ...periodBetween(finishOf(znode), finishOf(claim)) });
     return lapse ? { ...lapse, path: znode.path, who: claim.who, why: znode.why } : [];
   });
 }

@@ -40,9 +40,14 @@ export function covers({ fromSeq, toSeq }: RecordedPeriod, seq: number): boolean
 
 /** @returns undefined if the periods have no record in common. */
 export function commonPart(a: RecordedPeriod, b: RecordedPeriod): RecordedPeriod | undefined {
-  const from = startOf(a.fromSeq > b.fromSeq ? a : b);
-  const to = finishOf(a.toSeq < b.toSeq ? a : b);
-  return from.seq < to.seq ? periodBetween(from, to) : undefined;
+  const later = a.fromSeq > b.fromSeq ? a : b;
+  const sooner = a.toSeq < b.toSeq ? a : b;
+  if (later.fromSeq >= sooner.toSeq) return undefined;
+  return {
+    ...periodBetween(startOf(later), finishOf(sooner)),
+    ...(later.isTornFrom && { isTornFrom: true }),
+    ...(sooner.isTornTo && { isTornTo: true }),
+  };
 }
 
 /** @param holes in order of their start. @returns the parts of the periods that lie outside them. */

@@ -88,7 +88,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
     : isAcross
       ? stackZnodes(scene, zookeeper, shown, room)
       : placeZnodes(scene, zookeeper, shown, row);
-  for (const znode of placed) drawString(scene, zookeeper, znode);
+  if (!scene.stage.isRecorded) for (const znode of placed) drawString(scene, zookeeper, znode);
   for (const znode of placed) drawZnode(scene, znode);
   const holder = valueAt(scene.stage.lock?.holder ?? [], scene.now);
   const first = placed.find(({ znode }) => znode.owner === holder && isAlive(znode, scene.now));
