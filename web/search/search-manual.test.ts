@@ -43,6 +43,7 @@ test.each([
   ['an error of ZooKeeper', 'BadVersion', 'reference-client-errors#errorname'],
   ['an environment variable', 'ZOOTROPE_AUTH', 'reference-commands#environment-variables'],
   ['a flag with its value', '--longer=2', 'reference-commands-break#options'],
+  ['the live view, in a user’s words', 'see my program running live', 'start-watch'],
   ['the element by its tag', '<zootrope-figure>', 'reference-element'],
 ])('it finds %s', (_what, query, first) => {
   expect(found(query)[0]).toBe(first);

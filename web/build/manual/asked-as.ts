@@ -87,7 +87,7 @@ export const askedAs: Readonly<Record<string, string>> = {
   'docs/machines/hold-a-lock.md': 'manually, long-lived, keep',
   'docs/machines/http-clients.md': 'superagent, SDK, instead of fetch',
   'docs/machines/idempotency.md': 'double charge, duplicate payment, exactly once',
-  'docs/machines/inspector.md': 'debug, devtools, live',
+  'docs/machines/inspector.md': 'devtools',
   'docs/machines/job-under-a-lock.md':
     'cron, scheduled, only one instance, singleton, lock lost midway, per key, per user',
   'docs/machines/limit-load.md': 'throttle, requests at once, per second, concurrency, queue, backpressure, in flight',
@@ -129,6 +129,8 @@ export const askedAs: Readonly<Record<string, string>> = {
   'docs/sentences/verdicts.md': 'syntax error, parse error, not understood',
   'docs/start/install.md':
     'requirements, prerequisites, minimum Node version, setup, dependency, npm registry 404, package not found, Docker, Java, Windows, macOS, Linux, need a ZooKeeper server to try, global, uninstall, which package manager',
+  'docs/start/watch.md':
+    'zootrope watch, live view, real time, visualise my running app, see my job run, service, monitor, observe, debug, dashboard, devtools, demo, example, replicas',
   'docs/start/which-tool.md':
     'getting started, where to begin, beginner, first steps, difference between the tools, use cases, what can be simulated, capabilities, features, recommended',
   'docs/testing-calls/answer-by-request.md': 'URL, path, route, endpoint, response body, JSON, pagination',
@@ -162,6 +164,8 @@ export const askedAs: Readonly<Record<string, string>> = {
   'docs/testing/try.md': 'automatic, fuzz, chaos, random, without writing tests',
   'docs/testing/znode-writes.md': 'mutual exclusion, assert, protected',
   'docs/verdicts.md': 'inconclusive, unknown, proves nothing, passes, meaning',
+  'docs/watch.md':
+    'secrets, privacy, sensitive data, overhead, disk space, empty page, nothing appears, Docker, Kubernetes, SIGSTOP',
   'docs/your-design/assumptions.md':
     'impossible, cannot happen, false alarm, restrict, bound, only short faults, exclude, ignore',
   'docs/your-design/atomic.md': 'misses a race, finds nothing, interleaving',
