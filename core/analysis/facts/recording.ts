@@ -4,12 +4,13 @@
  * No period reaches into a gap, or back before the start of the history. Where there is no period, nothing is known.
  */
 import { groupBy } from '../../collections/group-by.ts';
-import { numberOf } from '../../trace/fields.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Trace } from '../../trace/record.ts';
 import { type GapPeriod, gapsIn } from './recording/gaps.ts';
 import { contendersOf, doubleClaimsOf, falseBeliefsOf, ownersIn, turnsOf } from './recording/lock.ts';
 import type { DoubleClaim, RecordedExpiry, ZnodePeriod } from './recording/lock.ts';
+import type { RecordedMachine } from './recording/machines.ts';
 import { outside, periodBetween, type RecordPlace } from './recording/periods.ts';
 import { processOf, type RecordedProcess } from './recording/process.ts';
 import { oncePerTrace, recordsOfKind } from './steps.ts';
@@ -42,7 +43,7 @@ export interface RecordingFacts {
 const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 export const recordingOf = oncePerTrace((trace): RecordingFacts => {
-  const { cast = {}, recording } = trace.header;
+  const { recording } = trace.header;
   const end = { atMs: trace.records.at(-1)?.atMs ?? 0, seq: Infinity };
   const faults = recordsOfKind(trace, 'fault');
   const steps = recordsOfKind(trace, 'step');
@@ -52,7 +53,7 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   const gaps = [...(isTrimmed ? [gapBefore(start)] : []), ...recorded.filter(({ toMs }) => toMs > start.atMs)];
   const stepsBy = groupBy(steps, ({ actor }) => participantOf(actor));
   const sendsBy = groupBy(sends, ({ actor }) => participantOf(actor));
-  const members = Object.entries(cast).map(([address, member]) => ({ ...member, address }));
+  const members = membersOf(trace);
   const processes = [...groupBy(members, ({ address }) => participantOf(address))]
     .sort(([a], [b]) => byName(a, b))
     .map(([name, own]) =>
@@ -74,7 +75,11 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   const isElection = members.some(({ machine }) => machine === 'election');
   const serverGaps = gaps.filter(({ of, who }) => of === 'server' || (of !== 'calls' && who === undefined));
   const owners = ownersIn(steps);
-  const znodes = contendersOf(recordsOfKind(trace, 'znode'), owners, end);
+  const znodes = contendersOf(
+    recordsOfKind(trace, 'znode').filter(({ path }) => path.slice(0, path.lastIndexOf('/')) === recording?.lock),
+    owners,
+    end,
+  );
   return {
     start,
     end,
@@ -93,6 +98,25 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
     serverGaps,
   };
 });
+
+/** A client's trace has all its locks. @returns the machines, without the other locks and their elections. */
+function membersOf(trace: Trace): Omit<RecordedMachine, 'periods'>[] {
+  const { cast = {}, recording } = trace.header;
+  const all = Object.entries(cast).map(([address, member]) => ({ ...member, address }));
+  const isOtherLock = (address = ''): boolean =>
+    cast[address]?.machine === 'lock' && textOf(cast[address].input, 'path') !== recording?.lock;
+  if (!all.some(({ address }) => isOtherLock(address))) return all;
+  // An election is told of its turn by the lock that has just taken it.
+  const elections = new Set<string>();
+  let holder: string | undefined;
+  for (const { actor, event, effects } of recordsOfKind(trace, 'step')) {
+    if (effects.some(({ type }) => type === 'held')) holder = actor;
+    if (event.type === 'held' && !isOtherLock(holder)) elections.add(actor);
+  }
+  return all.filter(({ address, machine }) =>
+    machine === 'election' ? elections.has(address) : !isOtherLock(address),
+  );
+}
 
 /** Skips the time in which there is nothing to draw, because it was trimmed or because the programs had yet to use our machines. */
 function historyStartOf(

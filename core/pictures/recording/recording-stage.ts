@@ -27,6 +27,7 @@ export function recordingStage(narrative: Narrative): Stage {
     ...(knowsServer ? [zookeeperBox(facts, boxOf)] : isWired(partyIds.zookeeper) ? [unobservedBox(facts)] : []),
     ...(isWired(partyIds.service) ? [serviceBox(facts)] : []),
     ...cards,
+    ...(cards.length === 0 && !knowsServer ? [emptyBox(facts)] : []),
   ];
   return {
     boxes,
@@ -71,6 +72,18 @@ function unobservedBox({ start, isObserved }: RecordingFacts): PanelBox {
     ...aboveCards,
     id: partyIds.zookeeper,
     name: 'ZooKeeper',
+    kind: 'panel',
+    status: [[start.atMs, start.seq, status]],
+    parts: [],
+  };
+}
+
+function emptyBox({ start }: RecordingFacts): PanelBox {
+  const status = { text: 'nothing is recorded', tone: 'done' } as const;
+  return {
+    ...aboveCards,
+    id: partyIds.others,
+    name: 'Your programs',
     kind: 'panel',
     status: [[start.atMs, start.seq, status]],
     parts: [],

@@ -10,7 +10,7 @@ import { during, inTurn, laneUntil, type Look, blank } from '../timeline/spans.t
 import { type Band, emptyLane, type Lane, type Mark, type Span, type Timeline } from '../timeline/timeline.ts';
 import { breakerLanes, callsLane, gapSpan, timesOf } from './call-lanes.ts';
 import { isDecisive } from './happening.ts';
-import type { Narrative } from './narrative.ts';
+import { type Narrative, openingOf } from './narrative.ts';
 import { runsMachine, type Standing, usesLock } from './standing.ts';
 import { activeOf, computed, stretchesOf } from './tracks.ts';
 import { beliefStatus, type LockWords, partyIds, sessionStatuses, stranger } from './wording.ts';
@@ -28,6 +28,7 @@ export function recordingTimeline(narrative: Narrative): Timeline {
       return [withLife(first ?? { ...emptyLane, id: process.name, name: process.name }, process), ...rest];
     }),
   ];
+  if (facts.processes.length === 0) notes.push({ atMs: startMs, text: openingOf(narrative) });
   const bands = facts.overlaps.map((overlap): Band => {
     const label = facts.lock?.isElection ? 'both think they lead' : 'both think they hold it';
     // The painter adds the band's length, which is then only that of the part that was seen.
@@ -156,12 +157,10 @@ function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
 function beliefLane({ standings, words }: Narrative, process: RecordedProcess): Lane {
   const hasLock = usesLock(process);
   // A state that the process is found in has begun before the history does.
-  const changes = standings
-    .get(process)!
-    .map(([atMs, , standing], index) => ({
-      atMs: index === 0 ? -1 : atMs,
-      ...(hasLock ? beliefLook(standing, words) : sessionLook(standing)),
-    }));
+  const changes = standings.get(process)!.map(([atMs, , standing], index) => ({
+    atMs: index === 0 ? -1 : atMs,
+    ...(hasLock ? beliefLook(standing, words) : sessionLook(standing)),
+  }));
   const losses = process.beliefs.filter(
     ({ state, entry }) => entry && (state === 'lost' || state === 'failed' || state === 'leaving'),
   );
