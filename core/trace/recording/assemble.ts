@@ -3,10 +3,10 @@
 import { participantOf } from '../participant-of.ts';
 import type { TraceRecord } from '../record.ts';
 import type { Addresses } from './addresses.ts';
-import { restingStateOf, service, topStateOf, type Entry, type RecordBody } from './entry.ts';
+import { restingStateOf, service, topStateOf, type Entry, type EntryBody } from './entry.ts';
 import { participantAt } from './roster.ts';
-import type { Disturbance, Selection } from './select.ts';
-import type { Period } from './period.ts';
+import type { RecordedDisturbance, Selection } from './select.ts';
+import type { HostPeriod } from './host-period.ts';
 
 interface Moment {
   atMs: number;
@@ -20,7 +20,7 @@ const server = 'server-1';
 const longestDelayMs = 1e12;
 
 /** @param period the trace's time 0 and its end, on the host's clock. */
-export function assemble(selection: Selection, addresses: Addresses, period: Period): TraceRecord[] {
+export function assemble(selection: Selection, addresses: Addresses, period: HostPeriod): TraceRecord[] {
   const writer = new RecordWriter(addresses, period.fromMs);
   const moments: Moment[] = [
     ...selection.entries.map((entry) => ({
@@ -37,7 +37,7 @@ export function assemble(selection: Selection, addresses: Addresses, period: Per
 }
 
 /** A gap encloses the records at its ends. A freeze or a death lies between them. */
-function momentsOf(disturbance: Disturbance, period: Period, writer: RecordWriter): Moment[] {
+function momentsOf(disturbance: RecordedDisturbance, period: HostPeriod, writer: RecordWriter): Moment[] {
   const { actor } = disturbance;
   if (disturbance.toMs < period.fromMs) return [];
   const fromMs = Math.max(disturbance.fromMs, period.fromMs);
@@ -75,7 +75,7 @@ class RecordWriter {
     return Math.max(0, Math.round((hostMs - this.#zeroMs) * 1000) / 1000);
   }
 
-  add(hostMs: number, actor: string, body: RecordBody, cause: number | null = null): number {
+  add(hostMs: number, actor: string, body: EntryBody, cause: number | null = null): number {
     const seq = this.records.length;
     this.records.push({ seq, atMs: this.since(hostMs), actor, cause, ...body });
     return seq;
@@ -125,7 +125,7 @@ class RecordWriter {
     );
   }
 
-  #withDueTimes(body: RecordBody, hostMs: number): RecordBody {
+  #withDueTimes(body: EntryBody, hostMs: number): EntryBody {
     if (body.kind !== 'step' || !body.set) return body;
     const timers = Object.entries(body.set).filter(([, delayMs]) => delayMs < longestDelayMs);
     const dueTimes = timers.map(([timer, delayMs]) => [timer, this.since(hostMs + Math.max(0, delayMs))] as const);
@@ -133,7 +133,7 @@ class RecordWriter {
   }
 }
 
-function withOtherEnd(body: RecordBody, address: string): RecordBody {
+function withOtherEnd(body: EntryBody, address: string): EntryBody {
   if (body.kind === 'send') return { ...body, to: address };
   return body.kind === 'arrive' ? { ...body, from: address } : body;
 }

@@ -2,7 +2,7 @@
 
 import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
-import { service, type Entry, type Place } from './entry.ts';
+import { service, type Entry, type MachinePlace } from './entry.ts';
 import type { AbandonedLine, TryLine } from './line.ts';
 import { beginThread, type Scribe, type Thread } from './machine-reader.ts';
 
@@ -39,7 +39,7 @@ export class Calls {
     const root = rootOf(call);
     const known = this.#running.get(root) ?? this.#finished.get(root);
     if (known) return known;
-    const thread = { ...beginThread(this.#scribe.ledger.calls), causes: new Map(), tries: new Map() };
+    const thread = { ...beginThread(this.#scribe.histories.calls), causes: new Map(), tries: new Map() };
     this.#running.set(root, thread);
     if (!isStart) this.finish(root);
     return thread;
@@ -49,7 +49,7 @@ export class Calls {
   finish(call: string): void {
     const thread = this.#running.get(call);
     if (!thread) return;
-    thread.track.end(thread.episode);
+    thread.history.end(thread.episode);
     this.#running.delete(call);
     this.#finished.set(call, thread);
     if (this.#finished.size > mostFinished) this.#finished.delete(this.#finished.keys().next().value!);
@@ -97,7 +97,7 @@ export class Calls {
   }
 
   /** @returns the message's arrival. */
-  #send(thread: Thread, atMs: number, place: Place, message: Typed, cause: number | undefined): Entry {
+  #send(thread: Thread, atMs: number, place: MachinePlace, message: Typed, cause: number | undefined): Entry {
     const sent = this.#scribe.write(thread, atMs, place, { kind: 'send', to: service, message }, cause);
     const arrival = this.#scribe.write(thread, atMs, place, { kind: 'arrive', from: '' }, sent.id);
     arrival.isService = true;

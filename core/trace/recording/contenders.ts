@@ -6,13 +6,13 @@
  */
 
 import type { ZnodeRecord } from '../record.ts';
-import type { Entry, Episode } from './entry.ts';
-import type { Ledger } from './ledger.ts';
-import { promptlyMs, type Lease } from './lease.ts';
+import type { Entry, RecordedEpisode } from './entry.ts';
+import type { Histories } from './histories.ts';
+import { promptlyMs, type LeaseEvidence } from './lease-evidence.ts';
 import { unlisted } from './line.ts';
 import type { ZnodeObservation } from './observation.ts';
-import type { Period } from './period.ts';
-import type { Track } from './track.ts';
+import type { HostPeriod } from './host-period.ts';
+import type { BoundedHistory } from './bounded-history.ts';
 
 interface Change {
   entry: Entry;
@@ -22,14 +22,14 @@ interface Change {
 
 interface Contender {
   path: string;
-  episode: Episode;
+  episode: RecordedEpisode;
   created: Change;
   deleted?: Change;
   /** Whether the observer has reported it. */
   isObserved?: boolean;
   owner?: string | undefined;
   zxid?: number | undefined;
-  lease?: Lease | undefined;
+  lease?: LeaseEvidence | undefined;
   /** When its owner first asked to delete it, and whether the server did. */
   release?: { askedMs: number; isDone?: boolean };
 }
@@ -43,23 +43,23 @@ export const sequenceOf = (path: string): number => Number(/\d{10}$/.exec(path)?
 
 export class Contenders {
   readonly #path: string;
-  readonly #track: Track;
-  readonly #ledger: Ledger;
+  readonly #history: BoundedHistory;
+  readonly #histories: Histories;
   /** Oldest first. A path can recur, because the sequence restarts when the parent is created again. */
   #all: Contender[] = [];
   /** The latest deletion among the znodes that aren't remembered. */
   #forgottenMs: number;
 
-  constructor(path: string, track: Track, ledger: Ledger, forgottenMs = -Infinity) {
+  constructor(path: string, history: BoundedHistory, histories: Histories, forgottenMs = -Infinity) {
     this.#path = path;
-    this.#track = track;
-    this.#ledger = ledger;
+    this.#history = history;
+    this.#histories = histories;
     this.#forgottenMs = forgottenMs;
   }
 
   observe({ at, znode: { change, path, owner, zxid } }: ZnodeObservation): void {
     const isNews = ({ created, deleted }: Contender) => {
-      if (deleted && deleted.entry.atMs < this.#ledger.observer.sinceMs) return false;
+      if (deleted && deleted.entry.atMs < this.#histories.observer.sinceMs) return false;
       if (change === 'present') return deleted?.heardMs === undefined || deleted.heardMs >= at;
       if (change === 'deleted') return deleted?.heardMs === undefined;
       return created.heardMs === undefined && (deleted?.heardMs ?? Infinity) >= at;
@@ -68,7 +68,7 @@ export class Contenders {
     contender.isObserved = true;
     contender.owner ??= owner;
     contender.zxid ??= zxid;
-    contender.lease ??= this.#ledger.leaseOf(contender.owner);
+    contender.lease ??= this.#histories.leaseOf(contender.owner);
     if (change === 'deleted') this.#delete(contender, at);
     else this.#date(contender.created, at);
     if (change !== 'present') return this.#hear(change === 'created' ? contender.created : contender.deleted!, at);
@@ -78,7 +78,7 @@ export class Contenders {
   }
 
   /** A client's request to create a znode, sent and answered at the ends of `asked`, has succeeded. */
-  created(path: string, asked: Period, lease: Lease | undefined, zxid: number | undefined): void {
+  created(path: string, asked: HostPeriod, lease: LeaseEvidence | undefined, zxid: number | undefined): void {
     const known = this.#all.findLast(
       (each) => each.path === path && (each.deleted?.entry.atMs ?? Infinity) >= asked.fromMs,
     );
@@ -91,7 +91,7 @@ export class Contenders {
   }
 
   /** @param isCurrent false for a client's listing, which may come from a server that lags. */
-  listed(children: readonly string[], asked: Period, isCurrent: boolean): void {
+  listed(children: readonly string[], asked: HostPeriod, isCurrent: boolean): void {
     const atMs = asked.toMs - justBeforeMs;
     const paths = new Set(children.map((name) => `${this.#path}/${name}`).filter((path) => sequenceOf(path) >= 0));
     const newest = isCurrent ? Infinity : [...paths].reduce((most, path) => Math.max(most, sequenceOf(path)), -1);
@@ -140,7 +140,7 @@ export class Contenders {
   }
 
   /** @returns the lives of the znodes that only clients have seen. The observer may lack permission, or watch another server. */
-  unobserved(nowMs: number): Period[] {
+  unobserved(nowMs: number): HostPeriod[] {
     return this.#all
       .filter(
         ({ isObserved, episode, created }) => !isObserved && episode.isKept && created.entry.atMs < nowMs - promptlyMs,
@@ -152,7 +152,7 @@ export class Contenders {
     const { entry, heardMs } = deleted!;
     if (release?.isDone) return 'released';
     if (heardMs === undefined) return 'unknown';
-    const went = { fromMs: Math.min(this.#ledger.observer.earliestFor(heardMs), entry.atMs), toMs: entry.atMs };
+    const went = { fromMs: Math.min(this.#histories.observer.earliestFor(heardMs), entry.atMs), toMs: entry.atMs };
     if (!release || release.askedMs > went.toMs || release.isDone === false) return lease?.explain(went) ?? 'unknown';
     const isPrompt = release.askedMs - went.fromMs < promptlyMs && went.toMs - release.askedMs < promptlyMs;
     return isPrompt && lease?.explain(went) !== 'expired' ? 'released' : 'unknown';
@@ -164,9 +164,9 @@ export class Contenders {
 
   #add(path: string, atMs: number): Contender {
     const entry = this.#entry('created', path, atMs);
-    const contender: Contender = { path, episode: this.#track.begin(), created: { entry } };
+    const contender: Contender = { path, episode: this.#history.begin(), created: { entry } };
     this.#all.push(contender);
-    this.#track.add(contender.episode, entry);
+    this.#history.add(contender.episode, entry);
     if (this.#all.length % 50 === 0) this.#forgetOldest();
     return contender;
   }
@@ -175,14 +175,14 @@ export class Contenders {
     this.#date(contender.created, atMs);
     if (contender.deleted) return this.#date(contender.deleted, atMs);
     const { path, episode, release, lease } = contender;
-    if (lease && !release && lease.closeAskedMs === undefined) this.#ledger.landmarks.add(atMs);
+    if (lease && !release && lease.closeAskedMs === undefined) this.#histories.landmarks.add(atMs);
     contender.deleted = { entry: this.#entry('deleted', path, atMs) };
-    this.#track.add(episode, contender.deleted.entry);
-    this.#track.end(episode);
+    this.#history.add(episode, contender.deleted.entry);
+    this.#history.end(episode);
   }
 
   #entry(change: 'created' | 'deleted', path: string, atMs: number): Entry {
-    return { id: this.#ledger.nextId(), atMs, body: { kind: 'znode', change, path, zxid: 0, owner: '' } };
+    return { id: this.#histories.nextId(), atMs, body: { kind: 'znode', change, path, zxid: 0, owner: '' } };
   }
 
   #hear(change: Change, heardMs: number): void {

@@ -3,7 +3,7 @@
 import type { CastMember, TraceRecord } from '../record.ts';
 import type { ProcessLife } from './process-life.ts';
 
-export type RecordBody = TraceRecord extends infer R
+export type EntryBody = TraceRecord extends infer R
   ? R extends TraceRecord
     ? Omit<R, 'seq' | 'atMs' | 'actor' | 'cause'>
     : never
@@ -13,14 +13,14 @@ export type RecordBody = TraceRecord extends infer R
 export const service = 'service';
 
 /** Machines come and go, but pictures want few addresses. So machines of one `key` that don't overlap get the same `index`. */
-export interface Place extends CastMember {
+export interface MachinePlace extends CastMember {
   process: ProcessLife;
   /** The participant that its session is named after. Other machines go by the first name in their process. */
   name: string | undefined;
   key: string;
   index: number;
   /** The history of its session, without which its own records can't be understood. */
-  session?: Episode | undefined;
+  session?: RecordedEpisode | undefined;
   /** The path of the first lock that has used a session. Such a session appears only beside its locks. */
   firstLock?: string;
 }
@@ -30,17 +30,17 @@ export interface Entry {
   id: number;
   atMs: number;
   /** Absent for the server's entries. */
-  place?: Place;
+  place?: MachinePlace;
   /** Whether the actor is the service, and `place` is the other end of the message. */
   isService?: boolean;
   /** The id of the entry that caused it. */
   cause?: number | undefined;
   /** A step's timers are still delays. The server's entries are filled in last, because evidence about them keeps arriving. */
-  body: RecordBody;
+  body: EntryBody;
 }
 
 /** Entries that are kept or left out together, such as a call with all its tries, or one turn at a lock. */
-export interface Episode {
+export interface RecordedEpisode {
   entries: Entry[];
   isOver: boolean;
   /** When it ended, if it has no entry for that because its process died. */
@@ -48,7 +48,7 @@ export interface Episode {
   isKept: boolean;
 }
 
-export function slotOf({ process, name, key, index }: Place): string {
+export function slotOf({ process, name, key, index }: MachinePlace): string {
   return `${process.number} ${index} ${name}/${key}`;
 }
 

@@ -1,11 +1,11 @@
 /** Reads a lock's steps. A turn lasts from asking for the lock until it is released, lost or refused. */
 
 import { textOf } from '../fields.ts';
-import { topStateOf, type Place } from './entry.ts';
+import { topStateOf, type MachinePlace } from './entry.ts';
 import type { MachineLine } from './line.ts';
-import type { LockHistory } from './locks.ts';
+import type { SeenLock } from './seen-locks.ts';
 import { beginThread, briefThread, withChroot } from './machine-reader.ts';
-import type { MachineReader, RecordedStep, Scribe, Thread } from './machine-reader.ts';
+import type { MachineReader, MachineStep, Scribe, Thread } from './machine-reader.ts';
 import type { SessionReader } from './session-reader.ts';
 
 const isBetweenTurns = (state: string | null) => state === null || /^(idle|lost|failed)\b/.test(state);
@@ -15,11 +15,11 @@ export class LockReader implements MachineReader {
   readonly path: string;
   state: string | null = null;
   /** The place of its current or latest turn. */
-  place: Place | undefined;
+  place: MachinePlace | undefined;
   readonly #scribe: Scribe;
   readonly #session: SessionReader | undefined;
   readonly #input: MachineLine['input'];
-  #turn: (Thread & { lock: LockHistory }) | undefined;
+  #turn: (Thread & { lock: SeenLock }) | undefined;
 
   constructor(scribe: Scribe, declared: MachineLine, session: SessionReader | undefined) {
     this.declared = declared;
@@ -36,10 +36,10 @@ export class LockReader implements MachineReader {
 
   /** @returns where a step belongs that is taken for this lock now. */
   threadAt(atMs: number): Thread {
-    return this.#turn ?? briefThread(this.#scribe.locks.use(this.path, atMs).track);
+    return this.#turn ?? briefThread(this.#scribe.locks.use(this.path, atMs).history);
   }
 
-  step(line: RecordedStep): void {
+  step(line: MachineStep): void {
     const step = this.#withoutFeint(withChroot(line, this.#session?.chroot ?? ''));
     if (!step) return;
     const { at, event, from, to, effects } = step;
@@ -53,7 +53,8 @@ export class LockReader implements MachineReader {
     if (event.type === 'connected' && from === to && effects.length === 0) return;
     const turn = this.#turn ?? this.#begin(at);
     turn.lock.usedMs = Math.max(turn.lock.usedMs, at);
-    if (/^(doubtful|lost)/.test(to) && topStateOf(to) !== topStateOf(from ?? '')) this.#scribe.ledger.landmarks.add(at);
+    if (/^(doubtful|lost)/.test(to) && topStateOf(to) !== topStateOf(from ?? ''))
+      this.#scribe.histories.landmarks.add(at);
     const entry = this.#scribe.writeStep(turn, this.place!, step, this.#session?.causeOf(event));
     this.#session?.emitted(effects, entry);
     if (isBetweenTurns(to)) this.#end();
@@ -61,19 +62,19 @@ export class LockReader implements MachineReader {
 
   abandon(atMs: number): void {
     if (!this.#turn) return;
-    this.#scribe.ledger.landmarks.add(atMs);
+    this.#scribe.histories.landmarks.add(atMs);
     this.#turn.episode.endMs = atMs;
     this.#end();
   }
 
-  #begin(atMs: number): Thread & { lock: LockHistory } {
+  #begin(atMs: number): Thread & { lock: SeenLock } {
     const lock = this.#scribe.locks.use(this.path, atMs);
     lock.turns++;
     lock.openTurns++;
     const { name, session } = this.#session?.place ?? {};
     const key = JSON.stringify(['lock', this.path, this.#input['permits'], this.#input['kind']]);
     this.place = this.#scribe.take({ machine: 'lock', input: this.#input, name, key, session });
-    const turn = { ...beginThread(lock.track), lock };
+    const turn = { ...beginThread(lock.history), lock };
     this.#turn = turn;
     this.#session?.turns.set(this.path, turn);
 
@@ -82,7 +83,7 @@ export class LockReader implements MachineReader {
 
   #end(): void {
     const turn = this.#turn!;
-    turn.track.end(turn.episode);
+    turn.history.end(turn.episode);
     turn.lock.openTurns--;
     if (this.#session?.turns.get(this.path) === turn) this.#session.turns.delete(this.path);
     this.#scribe.vacate(this.place!);
@@ -90,12 +91,12 @@ export class LockReader implements MachineReader {
   }
 
   /** Leaves the step out if another lock's turn has taken the address, because it would seem to end that turn. */
-  #writeBetweenTurns(step: RecordedStep, place: Place): void {
+  #writeBetweenTurns(step: MachineStep, place: MachinePlace): void {
     if (!this.#scribe.isTaken(place)) this.#scribe.writeStep(this.threadAt(step.at), place, step);
   }
 
   /** `withLock` checks its znode by feigning a lost connection. That gives it no reason for doubt. */
-  #withoutFeint(step: RecordedStep): RecordedStep | undefined {
+  #withoutFeint(step: MachineStep): MachineStep | undefined {
     const from = this.state;
     if (!step.isCheck || !from?.startsWith('held')) return { ...step, from: step.from === null ? null : from };
     if (step.from?.startsWith('held') && step.to.startsWith('doubtful')) return undefined;

@@ -1,13 +1,13 @@
 /** What the readers of sessions, locks and policies have in common. */
 
-import type { Entry, Episode, Place, RecordBody } from './entry.ts';
-import type { Ledger } from './ledger.ts';
+import type { Entry, RecordedEpisode, MachinePlace, EntryBody } from './entry.ts';
+import type { Histories } from './histories.ts';
 import type { MachineLine, StepLine } from './line.ts';
-import type { Locks } from './locks.ts';
+import type { SeenLocks } from './seen-locks.ts';
 import type { ProcessLife } from './process-life.ts';
-import type { Track } from './track.ts';
+import type { BoundedHistory } from './bounded-history.ts';
 
-export type RecordedStep = Omit<StepLine, 'kind' | 'id'>;
+export type MachineStep = Omit<StepLine, 'kind' | 'id'>;
 
 /** Turns the steps of one machine into entries. */
 export interface MachineReader {
@@ -16,57 +16,57 @@ export interface MachineReader {
   readonly state: string | null;
   /** Whether it has no episode under way. */
   readonly isAtRest: boolean;
-  step(step: RecordedStep): void;
+  step(step: MachineStep): void;
   /** Ends its episode without a step, because its process has ended. */
   abandon(atMs: number): void;
 }
 
-/** An episode, with the track that it belongs to. */
+/** An episode, with the history that it belongs to. */
 export interface Thread {
-  track: Track;
-  episode: Episode;
+  history: BoundedHistory;
+  episode: RecordedEpisode;
 }
 
-export function beginThread(track: Track): Thread {
-  return { track, episode: track.begin() };
+export function beginThread(history: BoundedHistory): Thread {
+  return { history, episode: history.begin() };
 }
 
 /** @returns a thread for something that takes no time. */
-export function briefThread(track: Track): Thread {
-  const thread = beginThread(track);
-  track.end(thread.episode);
+export function briefThread(history: BoundedHistory): Thread {
+  const thread = beginThread(history);
+  history.end(thread.episode);
   return thread;
 }
 
 /** What the readers of one process write with. */
 export class Scribe {
-  readonly ledger: Ledger;
-  readonly locks: Locks;
+  readonly histories: Histories;
+  readonly locks: SeenLocks;
   readonly process: ProcessLife;
   /** The indexes in use, by participant and key. */
   readonly #taken = new Map<string, Set<number>>();
 
-  constructor(ledger: Ledger, locks: Locks, process: ProcessLife) {
-    this.ledger = ledger;
+  constructor(histories: Histories, locks: SeenLocks, process: ProcessLife) {
+    this.histories = histories;
     this.locks = locks;
     this.process = process;
   }
 
-  write({ track, episode }: Thread, atMs: number, place: Place, body: RecordBody, cause?: number): Entry {
-    const entry = { id: this.ledger.nextId(), atMs, place, cause, body };
-    track.add(episode, entry);
+  write({ history, episode }: Thread, atMs: number, place: MachinePlace, body: EntryBody, cause?: number): Entry {
+    const entry = { id: this.histories.nextId(), atMs, place, cause, body };
+    history.add(episode, entry);
     return entry;
   }
 
-  writeStep(thread: Thread, place: Place, step: RecordedStep, cause?: number): Entry {
+  writeStep(thread: Thread, place: MachinePlace, step: MachineStep, cause?: number): Entry {
     const { at, event, from, to, effects, set, cancelled } = step;
-    const body: RecordBody = { kind: 'step', event, from, to, effects, ...(set && { set }) };
+    const body: EntryBody = { kind: 'step', event, from, to, effects, ...(set && { set }) };
     if (cancelled) body.cancelled = cancelled;
     return this.write(thread, at, place, body, cause);
   }
 
   /** @returns the place with the lowest index that is free. */
-  take(place: Omit<Place, 'index' | 'process'>): Place {
+  take(place: Omit<MachinePlace, 'index' | 'process'>): MachinePlace {
     const [firstName] = this.process.participants.values();
     const name = place.name === firstName ? undefined : place.name;
     const group = `${name} ${place.key}`;
@@ -77,11 +77,11 @@ export class Scribe {
     return { ...place, name, process: this.process, index };
   }
 
-  isTaken({ name, key, index }: Place): boolean {
+  isTaken({ name, key, index }: MachinePlace): boolean {
     return this.#taken.get(`${name} ${key}`)?.has(index) === true;
   }
 
-  vacate({ name, key, index }: Place): void {
+  vacate({ name, key, index }: MachinePlace): void {
     const group = `${name} ${key}`;
     this.#taken.get(group)?.delete(index);
     if (this.#taken.get(group)?.size === 0) this.#taken.delete(group);

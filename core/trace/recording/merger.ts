@@ -1,8 +1,8 @@
 /**
  * Turns the lines of several processes, and an observer's view of the server, into one trace.
  *
- *   lines ──▶ process-reader ──▶ ledger (bounded tracks) ──▶ select ──▶ addresses ──▶ assemble ──▶ trace
- *   observations ──────────────▶ contenders ──┘
+ *   lines ──▶ recording-reader ──▶ histories ──▶ select ──▶ addresses ──▶ assemble ──▶ trace
+ *   observations ──▶ contenders ──────┘
  *
  * Each line is read once. A trace is built afresh every time, because a late line can change what earlier ones mean.
  */
@@ -11,13 +11,13 @@ import { recordedTraceVersion, zootropeVersion, type Trace, type TraceHeader } f
 import { addressesOf } from './addresses.ts';
 import { assemble } from './assemble.ts';
 import { sequenceOf } from './contenders.ts';
-import { Ledger } from './ledger.ts';
+import { Histories } from './histories.ts';
 import type { Line } from './line.ts';
-import { Locks, parentOf } from './locks.ts';
+import { SeenLocks, parentOf } from './seen-locks.ts';
 import { Scribe } from './machine-reader.ts';
 import type { Observation } from './observation.ts';
 import { ProcessLife, type ProcessStatus } from './process-life.ts';
-import { ProcessReader } from './process-reader.ts';
+import { RecordingReader } from './recording-reader.ts';
 import { participantAt } from './roster.ts';
 import { select } from './select.ts';
 
@@ -33,17 +33,17 @@ export interface TraceQuery {
 }
 
 export class Merger {
-  readonly #ledger: Ledger;
-  readonly #locks: Locks;
+  readonly #histories: Histories;
+  readonly #locks: SeenLocks;
   /** By recording, until its process is gone. */
-  readonly #readers = new Map<string, ProcessReader>();
+  readonly #readers = new Map<string, RecordingReader>();
   #processes = 0;
   #firstLineMs = Infinity;
 
   /** @param scale multiplies the number of records that are kept. */
   constructor(scale = 1) {
-    this.#ledger = new Ledger(scale);
-    this.#locks = new Locks(this.#ledger);
+    this.#histories = new Histories(scale);
+    this.#locks = new SeenLocks(this.#histories);
   }
 
   /** A recording's lines must come in their order. Those of different recordings should come roughly in the order of their times. */
@@ -54,11 +54,11 @@ export class Merger {
         ++this.#processes,
         line.kind === 'gap' && line.fromMs > -Infinity ? line.fromMs : line.at,
       );
-      reader = new ProcessReader(new Scribe(this.#ledger, this.#locks, life));
+      reader = new RecordingReader(new Scribe(this.#histories, this.#locks, life));
       this.#readers.set(recording, reader);
       this.#firstLineMs = Math.min(this.#firstLineMs, life.fromMs);
     }
-    this.#ledger.landmarks.expire(line.at);
+    this.#histories.landmarks.expire(line.at);
     reader.read(line);
   }
 
@@ -78,12 +78,12 @@ export class Merger {
 
   /** Reports that the observer's own process is running. A long pause between two reports is a period without the observer. */
   awake(atMs: number): void {
-    this.#ledger.observer.awake(atMs);
+    this.#histories.observer.awake(atMs);
   }
 
   observe(observation: Observation): void {
     const { at } = observation;
-    if ('observer' in observation) return this.#ledger.observer[observation.observer](at);
+    if ('observer' in observation) return this.#histories.observer[observation.observer](at);
     if ('listed' in observation) {
       const { path, children } = observation.listed;
       return this.#locks.get(path)?.contenders.listed(children, { fromMs: at, toMs: at }, true);
@@ -100,7 +100,7 @@ export class Merger {
   trace(nowMs: number, { path, fromMs = -Infinity, withRequests = false, everyLock }: TraceQuery = {}): Trace {
     const lock = this.#locks.choose(path);
     const locks = everyLock ? this.#locks.all : [this.#locks.get(lock ?? '') ?? []].flat();
-    const selection = select(this.#ledger, { locks, period: { fromMs, toMs: nowMs }, withRequests });
+    const selection = select(this.#histories, { locks, period: { fromMs, toMs: nowMs }, withRequests });
     const { entries, requests, processes, completeMs } = selection;
     const startMs = fromMs > -Infinity ? fromMs : this.#firstLineMs;
     // Time 0 is the first line, so the times in successive traces agree. Whatever the observer saw earlier is there from the start.
@@ -124,7 +124,7 @@ export class Merger {
       recording: {
         zeroMs,
         fromMs: Math.round((Math.min(Math.max(zeroMs, fromMs, completeMs), endMs) - zeroMs) * 1000) / 1000,
-        isObserved: this.#ledger.observer.exists,
+        isObserved: this.#histories.observer.exists,
         locks: this.#locks.list(lock),
         ...(lock !== undefined && { lock }),
         pids: Object.fromEntries([...processes].map(([who, lives]) => [who, lives.map(({ pid }) => pid)])),

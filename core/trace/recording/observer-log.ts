@@ -1,6 +1,6 @@
 /** When the server was being observed. */
 
-import { union, type Period } from './period.ts';
+import { union, type HostPeriod } from './host-period.ts';
 
 /** The observer is expected to run more often than this. */
 const stalledMs = 700;
@@ -13,10 +13,10 @@ export class ObserverLog {
   exists = false;
   /** When it last began to watch. */
   sinceMs = -Infinity;
-  #gaps: Period[] = [{ fromMs: -Infinity, toMs: Infinity }];
+  #gaps: HostPeriod[] = [{ fromMs: -Infinity, toMs: Infinity }];
   #awakeMs = Infinity;
 
-  get gaps(): readonly Period[] {
+  get gaps(): readonly HostPeriod[] {
     return this.exists ? this.#gaps : [];
   }
 

@@ -3,19 +3,19 @@
 import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
 import type { Calls, CallThread } from './calls.ts';
-import { topStateOf, type Place } from './entry.ts';
+import { topStateOf, type MachinePlace } from './entry.ts';
 import type { MachineLine } from './line.ts';
-import { briefThread, type MachineReader, type RecordedStep, type Scribe } from './machine-reader.ts';
+import { briefThread, type MachineReader, type MachineStep, type Scribe } from './machine-reader.ts';
 
 export class PolicyReader implements MachineReader {
   readonly declared: MachineLine;
   state: string | null = null;
   readonly #scribe: Scribe;
   readonly #calls: Calls;
-  readonly #kind: Omit<Place, 'index' | 'process'>;
+  readonly #kind: Omit<MachinePlace, 'index' | 'process'>;
   /** A policy such as a breaker has one machine for all the calls of its stack, and that machine keeps its address. */
-  readonly #shared: Place | undefined;
-  #place: Place | undefined;
+  readonly #shared: MachinePlace | undefined;
+  #place: MachinePlace | undefined;
   #call: CallThread | undefined;
 
   constructor(scribe: Scribe, calls: Calls, declared: MachineLine) {
@@ -34,7 +34,7 @@ export class PolicyReader implements MachineReader {
     return this.#shared ? this.declared.machine !== 'breaker' || this.state === 'closed' : !this.#place;
   }
 
-  step(line: RecordedStep): void {
+  step(line: MachineStep): void {
     const { at, to } = line;
     const event = this.#withUniqueId(line.event);
     const effects = line.effects.map((effect) => this.#withUniqueId(effect));
@@ -45,7 +45,7 @@ export class PolicyReader implements MachineReader {
     const cause = thread && (this.#calls.answer(thread, at, event) ?? thread.causes.get(keyOf(event)));
     thread?.causes.delete(keyOf(event));
     const step = { ...line, event, effects };
-    const entry = this.#scribe.writeStep(thread ?? briefThread(this.#scribe.ledger.calls), place, step, cause?.id);
+    const entry = this.#scribe.writeStep(thread ?? briefThread(this.#scribe.histories.calls), place, step, cause?.id);
     for (const effect of effects) {
       const about = textOf(effect, 'call');
       if (about === undefined) continue;

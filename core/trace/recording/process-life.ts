@@ -2,14 +2,14 @@
 
 import type { RecordingGap } from '../record.ts';
 import { beatMs } from './line.ts';
-import type { Period } from './period.ts';
+import type { HostPeriod } from './host-period.ts';
 
 /** A process that misses this many milliseconds of beats wasn't running. */
 const frozenMs = 4 * beatMs;
 const mostInterruptions = 30;
 
 /** A freeze, or a gap with its reason. `toMs` is Infinity while it lasts. */
-export interface Interruption extends Period {
+export interface ProcessInterruption extends HostPeriod {
   why: 'frozen' | RecordingGap['why'];
 }
 
@@ -33,7 +33,7 @@ export class ProcessLife {
   /** By participant: when another process took over the name. */
   readonly restartsMs = new Map<string, number>();
   end: { type: 'kill' | 'exit'; atMs: number } | undefined;
-  #interruptions: Interruption[] = [];
+  #interruptions: ProcessInterruption[] = [];
   #lastLineMs: number;
   #aliveMs: number;
   #status: ProcessStatus = { isStopped: false, isBehind: false };
@@ -71,7 +71,7 @@ export class ProcessLife {
     this.end = { type: silence && silence.why !== 'frozen' ? 'exit' : 'kill', atMs };
   }
 
-  get interruptions(): Interruption[] {
+  get interruptions(): ProcessInterruption[] {
     const silence = this.end ? undefined : this.#silence();
     return silence ? [...this.#interruptions, silence] : this.#interruptions;
   }
@@ -82,7 +82,7 @@ export class ProcessLife {
   }
 
   /** Silence proves a freeze only if a slow disk or the end of a worker thread can't explain it. */
-  #silence(): Interruption | undefined {
+  #silence(): ProcessInterruption | undefined {
     const { isStopped, isBehind } = this.#status;
     const lasting = { fromMs: this.#lastLineMs, toMs: Infinity };
     if (isBehind) return { why: 'dropped', ...lasting };
@@ -90,7 +90,7 @@ export class ProcessLife {
     return { why: isStopped || (this.isPrompt && this.thread === 0) ? 'frozen' : 'silent', ...lasting };
   }
 
-  #interrupt(interruption: Interruption): void {
+  #interrupt(interruption: ProcessInterruption): void {
     const all = [...this.#interruptions, interruption];
     if (all.length > mostInterruptions)
       all.splice(0, 2, { why: 'trimmed', fromMs: all[0]!.fromMs, toMs: all[1]!.toMs });

@@ -1,6 +1,6 @@
 /** Gives processes the names under which they appear. */
 
-import { service, type Place } from './entry.ts';
+import { service, type MachinePlace } from './entry.ts';
 import type { ProcessLife } from './process-life.ts';
 
 const reserved = new Set([service, 'http', 'ensemble', 'server-1', 'run', 'network']);
@@ -38,7 +38,7 @@ export class Roster {
   }
 }
 
-export function participantAt({ process, name }: Pick<Place, 'process' | 'name'>): string {
+export function participantAt({ process, name }: Pick<MachinePlace, 'process' | 'name'>): string {
   const [first] = process.participants.values();
   return name ?? first ?? `node-${process.pid}${process.thread === 0 ? '' : `-${process.thread}`}`;
 }

@@ -2,15 +2,15 @@
 
 import type { RecordingGap, Typed } from '../record.ts';
 import type { Entry } from './entry.ts';
-import type { Ledger } from './ledger.ts';
-import type { LockHistory } from './locks.ts';
+import type { Histories } from './histories.ts';
+import type { SeenLock } from './seen-locks.ts';
 import type { ProcessLife } from './process-life.ts';
 import { participantAt } from './roster.ts';
-import { union, type Period } from './period.ts';
-import type { Excerpt } from './track.ts';
+import { union, type HostPeriod } from './host-period.ts';
+import type { HistoryExcerpt } from './bounded-history.ts';
 
 /** A fault or a gap, on the host's clock. It lasts to the end if `toMs` is Infinity. */
-export interface Disturbance extends Period {
+export interface RecordedDisturbance extends HostPeriod {
   actor: string;
   fault: Typed;
 }
@@ -20,7 +20,7 @@ export interface Selection {
   /** Those entries that are there only to put a machine in the right state after a gap. */
   lastSteps: ReadonlySet<Entry>;
   requests: Entry[];
-  disturbances: Disturbance[];
+  disturbances: RecordedDisturbance[];
   /** The processes of each participant, oldest first. */
   processes: Map<string, ProcessLife[]>;
   /** Before this time, neither the lock nor the calls are complete. */
@@ -28,18 +28,18 @@ export interface Selection {
 }
 
 export interface Wanted {
-  locks: readonly LockHistory[];
-  period: Period;
+  locks: readonly SeenLock[];
+  period: HostPeriod;
   withRequests: boolean;
 }
 
-export function select(ledger: Ledger, { locks, period, withRequests }: Wanted): Selection {
+export function select(histories: Histories, { locks, period, withRequests }: Wanted): Selection {
   const { fromMs } = period;
-  const { observer } = ledger;
-  const calls = ledger.calls.excerpt(fromMs);
-  const ofLocks = locks.map(({ track }) => track.excerpt(fromMs));
-  const ofSessions = [ledger.sessions.excerpt(fromMs), ledger.messages.excerpt(fromMs)];
-  const requests = withRequests ? ledger.requests.excerpt(fromMs) : { entries: [], lastSteps: [], gaps: [] };
+  const { observer } = histories;
+  const calls = histories.calls.excerpt(fromMs);
+  const ofLocks = locks.map(({ history }) => history.excerpt(fromMs));
+  const ofSessions = [histories.sessions.excerpt(fromMs), histories.messages.excerpt(fromMs)];
+  const requests = withRequests ? histories.requests.excerpt(fromMs) : { entries: [], lastSteps: [], gaps: [] };
 
   const turns = ofLocks.flatMap(({ entries }) => entries).filter(({ place }) => place || observer.exists);
   const entries = new Set([...calls.entries, ...turns]);
@@ -70,11 +70,11 @@ export function select(ledger: Ledger, { locks, period, withRequests }: Wanted):
   return { entries: all, lastSteps: onlyForState, requests: requests.entries, disturbances, processes, completeMs };
 }
 
-function trimmed(excerpts: readonly Excerpt[], of: RecordingGap['of']): Disturbance[] {
+function trimmed(excerpts: readonly HistoryExcerpt[], of: RecordingGap['of']): RecordedDisturbance[] {
   return union(excerpts.flatMap(({ gaps }) => gaps)).map((period) => gap(period, of, 'trimmed'));
 }
 
-function firstCompleteMs({ gaps: [first] }: Excerpt): number {
+function firstCompleteMs({ gaps: [first] }: HistoryExcerpt): number {
   return first?.fromMs === -Infinity && first.toMs < Infinity ? first.toMs : -Infinity;
 }
 
@@ -90,7 +90,7 @@ function processesAmong(entries: readonly Entry[]): Map<string, ProcessLife[]> {
   return processes;
 }
 
-function disturbancesOf(process: string, { interruptions, end, restartsMs }: ProcessLife): Disturbance[] {
+function disturbancesOf(process: string, { interruptions, end, restartsMs }: ProcessLife): RecordedDisturbance[] {
   const found = interruptions.map(({ why, fromMs, toMs }) =>
     why === 'frozen'
       ? { actor: process, fromMs, toMs, fault: { type: 'pause', process } }
@@ -102,11 +102,11 @@ function disturbancesOf(process: string, { interruptions, end, restartsMs }: Pro
 }
 
 function gap(
-  { fromMs, toMs }: Period,
+  { fromMs, toMs }: HostPeriod,
   of: RecordingGap['of'],
   why: RecordingGap['why'],
   process?: string,
-): Disturbance {
+): RecordedDisturbance {
   const fault = { type: 'gap', of, ...(process !== undefined && { process }), why };
   return { actor: process ?? 'run', fromMs, toMs, fault };
 }

@@ -3,12 +3,12 @@
 import { fieldOf, numberOf, textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
 import { sequenceOf } from './contenders.ts';
-import { topStateOf, type Entry, type Place } from './entry.ts';
-import { Lease } from './lease.ts';
+import { topStateOf, type Entry, type MachinePlace } from './entry.ts';
+import { LeaseEvidence } from './lease-evidence.ts';
 import type { MachineLine } from './line.ts';
-import { parentOf } from './locks.ts';
+import { parentOf } from './seen-locks.ts';
 import { beginThread, briefThread, withChroot } from './machine-reader.ts';
-import type { MachineReader, RecordedStep, Scribe, Thread } from './machine-reader.ts';
+import type { MachineReader, MachineStep, Scribe, Thread } from './machine-reader.ts';
 
 interface SentRequest {
   request: unknown;
@@ -23,7 +23,7 @@ const mostCauses = 100;
 
 export class SessionReader implements MachineReader {
   readonly declared: MachineLine;
-  readonly place: Place;
+  readonly place: MachinePlace;
   readonly chroot: string;
   state: string | null = null;
   /** Whether another machine keeps its session open. */
@@ -35,16 +35,16 @@ export class SessionReader implements MachineReader {
   readonly #pending = new Map<number | undefined, SentRequest>();
   /** The latest steps that emitted something for the session or its locks, by the effect's type and id. */
   readonly #causes = new Map<string, number>();
-  #lease: Lease | undefined;
+  #lease: LeaseEvidence | undefined;
   #handshakeMs: number | undefined;
 
   constructor(scribe: Scribe, declared: MachineLine) {
     const { machine, input } = declared;
-    const name = declared.name === undefined ? undefined : scribe.ledger.roster.enrol(scribe.process, declared.name);
+    const name = declared.name === undefined ? undefined : scribe.histories.roster.enrol(scribe.process, declared.name);
     this.declared = declared;
     this.chroot = (textOf(input, 'chroot') ?? '').replace(/\/$/, '');
     this.#scribe = scribe;
-    this.#life = beginThread(scribe.ledger.sessions);
+    this.#life = beginThread(scribe.histories.sessions);
     this.place = scribe.take({ machine, input, name, key: machine, session: this.#life.episode });
   }
 
@@ -70,7 +70,7 @@ export class SessionReader implements MachineReader {
     for (const key of this.#causes.keys()) if (this.#causes.size > mostCauses) this.#causes.delete(key);
   }
 
-  step(line: RecordedStep): void {
+  step(line: MachineStep): void {
     const step = withChroot(line, this.chroot);
     const { at, event, to } = step;
     const message = event.type === 'received' ? (event['message'] as Typed | undefined) : undefined;
@@ -108,11 +108,11 @@ export class SessionReader implements MachineReader {
     if (this.isAtRest) return;
     this.#scribe.vacate(this.place);
     this.#life.episode.endMs = atMs;
-    this.#life.track.end(this.#life.episode);
+    this.#life.history.end(this.#life.episode);
   }
 
   /** The step's event and effects have the messages, so they get no records of their own, which would double a turn's size. */
-  #write(thread: Thread, step: RecordedStep): void {
+  #write(thread: Thread, step: MachineStep): void {
     const entry = this.#scribe.writeStep(thread, this.place, step, this.causeOf(step.event));
     this.emitted(step.effects, entry);
     if (this.#lease && step.effects.some(({ type }) => type === 'connected')) this.#lease.connected ??= entry;
@@ -122,7 +122,7 @@ export class SessionReader implements MachineReader {
     const path = textOf(subject, 'path') ?? '';
     const turn = this.turns.get(path) ?? this.turns.get(parentOf(path));
     const lock = this.#scribe.locks.get(path) ?? this.#scribe.locks.get(parentOf(path));
-    return turn ?? briefThread(lock?.track ?? this.#scribe.ledger.messages);
+    return turn ?? briefThread(lock?.history ?? this.#scribe.histories.messages);
   }
 
   #note(effect: Typed, atMs: number, isHidden: boolean): void {
@@ -134,7 +134,7 @@ export class SessionReader implements MachineReader {
     if (effect.type !== 'send') return;
     const { message } = effect;
     this.#lease?.sent(atMs);
-    if (this.#lease) this.#scribe.ledger.remember(this.#lease);
+    if (this.#lease) this.#scribe.histories.remember(this.#lease);
     if (textOf(message, 'type') === 'connect') return void (this.#handshakeMs = atMs);
     const xid = numberOf(message, 'xid');
     const request = fieldOf(message, 'request');
@@ -147,15 +147,16 @@ export class SessionReader implements MachineReader {
   }
 
   #connect(effect: Typed, atMs: number): void {
-    const { ledger, process } = this.#scribe;
+    const { histories, process } = this.#scribe;
     const sessionId = textOf(effect, 'sessionId') ?? '';
     const askedMs = this.#handshakeMs ?? atMs;
-    const continued = this.declared.continues === undefined ? undefined : ledger.leaseOf(sessionId);
+    const continued = this.declared.continues === undefined ? undefined : histories.leaseOf(sessionId);
     if (continued) continued.closeAskedMs = undefined;
     if (this.#lease?.sessionId !== sessionId)
-      this.#lease = continued ?? new Lease(sessionId, numberOf(effect, 'timeoutMs') ?? Infinity, process, askedMs);
+      this.#lease =
+        continued ?? new LeaseEvidence(sessionId, numberOf(effect, 'timeoutMs') ?? Infinity, process, askedMs);
     this.#lease.answered(askedMs);
-    ledger.remember(this.#lease);
+    histories.remember(this.#lease);
   }
 
   /** @returns the request that a reply answers. */
@@ -189,7 +190,7 @@ function keyOf(message: Typed): string {
   return `${message.type} ${textOf(message, 'id') ?? ''}`;
 }
 
-function asPing(step: RecordedStep): RecordedStep {
+function asPing(step: MachineStep): MachineStep {
   const effects = step.effects.map((effect) => (effect.type === 'send' ? { ...effect, message: ping } : effect));
   return { ...step, event: { ...step.event, request: ping.request }, effects };
 }

@@ -1,8 +1,10 @@
 /** The program that soak.ts watches: 50 calls a second through a retry and a breaker, and two clients that take turns at a lock. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createActor, toPromise } from 'xstate';
-import { withBreaker, withRetry } from 'zootrope/machines';
-import { sessionOn, withLock } from 'zootrope/machines/zookeeper';
+
+const load = (entry) => import(new URL(`../../../dist/core/node/machines/${entry}.js`, import.meta.url).href);
+const { withBreaker, withRetry } = await load('index');
+const { sessionOn, withLock } = await load('zookeeper');
 
 const [, , connectString = ''] = process.argv;
 const periodMs = 20;

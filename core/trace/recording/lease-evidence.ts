@@ -2,13 +2,13 @@
 
 import type { Entry } from './entry.ts';
 import type { ProcessLife } from './process-life.ts';
-import type { Period } from './period.ts';
+import type { HostPeriod } from './host-period.ts';
 
 /** A request takes effect within this time, or else something else may have caused what followed. */
 export const promptlyMs = 1000;
 const sameMomentMs = 250;
 
-export class Lease {
+export class LeaseEvidence {
   readonly sessionId: string;
   readonly #process: ProcessLife;
   readonly #timeoutMs: number;
@@ -22,7 +22,7 @@ export class Lease {
   #renewedMs: number;
   #disconnectedMs = -Infinity;
   /** The latest periods of at least a timeout in which the client sent nothing. */
-  #silences: Period[] = [];
+  #silences: HostPeriod[] = [];
 
   constructor(sessionId: string, timeoutMs: number, process: ProcessLife, askedMs: number) {
     this.sessionId = sessionId;
@@ -52,7 +52,7 @@ export class Lease {
    *
    * @param went the period in which one of its znodes went, although the client hadn't asked for that.
    */
-  explain(went: Period): 'expired' | 'closed' | 'unknown' {
+  explain(went: HostPeriod): 'expired' | 'closed' | 'unknown' {
     const dueMs = this.#renewedMs + this.#timeoutMs;
     if (!this.#process.isRecorded(this.#renewedMs, went.toMs)) return 'unknown';
     const sinceCloseMs = went.toMs - (this.closeAskedMs ?? Infinity);
@@ -65,7 +65,7 @@ export class Lease {
   }
 
   /** A test or an operator can expire a session before its time. The server then hangs up as it deletes the znodes. */
-  #wasExpiredEarly({ fromMs, toMs }: Period, dueMs: number): boolean {
+  #wasExpiredEarly({ fromMs, toMs }: HostPeriod, dueMs: number): boolean {
     const isAtHangUp = Math.max(this.#disconnectedMs - fromMs, toMs - this.#disconnectedMs) < sameMomentMs;
     return isAtHangUp && this.#renewedMs <= toMs && (this.toldMs ?? Infinity) < dueMs;
   }

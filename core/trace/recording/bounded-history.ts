@@ -5,22 +5,22 @@
  * machines took in it, so their states are right when it ends. No entry is ever moved or made up.
  */
 
-import { restingStateOf, slotOf, topStateOf, type Entry, type Episode } from './entry.ts';
+import { restingStateOf, slotOf, topStateOf, type Entry, type RecordedEpisode } from './entry.ts';
 import type { Landmarks } from './landmarks.ts';
-import type { Period } from './period.ts';
+import type { HostPeriod } from './host-period.ts';
 
-interface TrimmedPeriod extends Period {
+interface TrimmedPeriod extends HostPeriod {
   lastSteps: Entry[];
 }
 
-type Stretch = Pick<Episode, 'entries' | 'endMs'>;
+type Stretch = Pick<RecordedEpisode, 'entries' | 'endMs'>;
 
-export interface Excerpt {
+export interface HistoryExcerpt {
   entries: Entry[];
   /** Steps from within the gaps. */
   lastSteps: Entry[];
   /** In order. The first may begin at -Infinity, and the last may end at Infinity. */
-  gaps: Period[];
+  gaps: HostPeriod[];
 }
 
 /** An episode that never ends, such as endless retries, loses its middle when it grows beyond this many entries. */
@@ -31,12 +31,12 @@ const slack = 0.15;
 /** How many machines without any kept entry are remembered because they aren't at rest, as an open breaker isn't. */
 const mostLingering = 16;
 
-export class Track {
+export class BoundedHistory {
   readonly #budget: number;
   readonly #landmarks: Landmarks;
-  readonly #kept = new Set<Episode>();
+  readonly #kept = new Set<RecordedEpisode>();
   /** Episodes that were left out before their end, because too many ran at once. */
-  readonly #hidden = new Set<Episode>();
+  readonly #hidden = new Set<RecordedEpisode>();
   #gaps: TrimmedPeriod[] = [];
   #size = 0;
   #trimsAt: number;
@@ -49,12 +49,12 @@ export class Track {
     if (unknownUntilMs !== undefined) this.#gaps = [{ fromMs: -Infinity, toMs: unknownUntilMs, lastSteps: [] }];
   }
 
-  begin(): Episode {
+  begin(): RecordedEpisode {
     return { entries: [], isOver: false, isKept: true };
   }
 
   /** An episode that is over may still get entries, such as a reply that nobody waits for. */
-  add(episode: Episode, entry: Entry): void {
+  add(episode: RecordedEpisode, entry: Entry): void {
     episode.entries.push(entry);
     if (episode.isKept) {
       this.#kept.add(episode);
@@ -64,15 +64,15 @@ export class Track {
     if (this.#size > this.#trimsAt) this.#trim();
   }
 
-  end(episode: Episode): void {
+  end(episode: RecordedEpisode): void {
     episode.isOver = true;
     if (this.#hidden.delete(episode)) this.#leaveOut([episode]);
   }
 
   /** @returns the episodes that weren't over before `fromMs`. */
-  excerpt(fromMs: number): Excerpt {
+  excerpt(fromMs: number): HistoryExcerpt {
     const episodes = [...this.#kept];
-    const isEarly = (episode: Episode) => episode.isOver && periodOf(episode).toMs < fromMs;
+    const isEarly = (episode: RecordedEpisode) => episode.isOver && periodOf(episode).toMs < fromMs;
     const entries = episodes.filter((episode) => !isEarly(episode)).flatMap(({ entries }) => entries);
     const early = episodes.filter(isEarly).map(gapOver);
     const hidden = [...this.#hidden].map((episode) => ({ ...gapOver(episode), toMs: Infinity }));
@@ -80,7 +80,7 @@ export class Track {
     return { entries, lastSteps: gaps.flatMap(({ lastSteps }) => lastSteps), gaps };
   }
 
-  #shorten(episode: Episode): void {
+  #shorten(episode: RecordedEpisode): void {
     const { entries } = episode;
     const middle = entries.slice(keptOpening, longestEpisode / 2 + keptOpening);
     const spared = lastStepsAmong(middle).slice(-keptOpening);
@@ -98,7 +98,7 @@ export class Track {
     }).sort((a, b) => a.toMs - b.toMs);
     const finished = episodes.filter(({ episode }) => episode.isOver);
     let atLandmarks = finished.reduce((sum, each) => sum + (each.isAtLandmark ? each.episode.entries.length : 0), 0);
-    const leftOut: Episode[] = [];
+    const leftOut: RecordedEpisode[] = [];
     for (const { episode, isAtLandmark } of finished) {
       if (this.#size <= goal) break;
       if (isAtLandmark && atLandmarks <= this.#budget / 2) continue;
@@ -120,7 +120,7 @@ export class Track {
     this.#trimsAt = Math.max(this.#budget, this.#size + this.#budget * slack);
   }
 
-  #remove(episode: Episode): void {
+  #remove(episode: RecordedEpisode): void {
     episode.isKept = false;
     this.#kept.delete(episode);
     this.#size -= episode.entries.length;
@@ -145,7 +145,7 @@ export class Track {
   }
 }
 
-function periodOf({ entries, endMs = -Infinity }: Stretch): Period {
+function periodOf({ entries, endMs = -Infinity }: Stretch): HostPeriod {
   const period = { fromMs: Infinity, toMs: endMs };
   for (const { atMs } of entries) {
     period.fromMs = Math.min(period.fromMs, atMs);

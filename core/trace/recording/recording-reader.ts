@@ -14,7 +14,7 @@ import { SessionReader } from './session-reader.ts';
 /** Beyond this number, the machines that have been at rest for longest are forgotten. */
 const mostMachines = 2000;
 
-export class ProcessReader {
+export class RecordingReader {
   readonly life: ProcessLife;
   readonly #scribe: Scribe;
   readonly #calls: Calls;
@@ -132,11 +132,11 @@ export class ProcessReader {
   }
 
   #request({ at, port, lock, within }: RequestLine): void {
-    const { ledger, process } = this.#scribe;
+    const { histories, process } = this.#scribe;
     const lockPlace = this.#lockAt(lock)?.place;
     const message = { type: 'http', port, ...(within && { call: this.#calls.idOf(within.stack, within.call) }) };
     const place = lockPlace ?? { process, name: undefined, machine: '', input: {}, key: '', index: 0 };
-    this.#scribe.write(briefThread(ledger.requests), at, place, { kind: 'send', to: 'http', message });
+    this.#scribe.write(briefThread(histories.requests), at, place, { kind: 'send', to: 'http', message });
   }
 
   #skip({ fromMs, at: toMs, dropped }: GapLine): void {

@@ -1,12 +1,12 @@
 /** The locks that were seen, each with a history of its own, and the choice of the one to show. */
 
 import { Contenders } from './contenders.ts';
-import type { Ledger } from './ledger.ts';
-import type { Track } from './track.ts';
+import type { Histories } from './histories.ts';
+import type { BoundedHistory } from './bounded-history.ts';
 
-export interface LockHistory {
+export interface SeenLock {
   path: string;
-  track: Track;
+  history: BoundedHistory;
   contenders: Contenders;
   /** How often it was asked for, and how many of those turns aren't over. */
   turns: number;
@@ -21,33 +21,33 @@ const clearLead = 1.5;
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 
-export class Locks {
-  readonly #ledger: Ledger;
-  readonly #byPath = new Map<string, LockHistory>();
-  #busiest: LockHistory | undefined;
+export class SeenLocks {
+  readonly #histories: Histories;
+  readonly #byPath = new Map<string, SeenLock>();
+  #busiest: SeenLock | undefined;
   #chosen: string | undefined;
   /** Until when a forgotten lock was used. A lock that seems new may be one of those. */
   #forgottenMs: number | undefined;
 
-  constructor(ledger: Ledger) {
-    this.#ledger = ledger;
+  constructor(histories: Histories) {
+    this.#histories = histories;
   }
 
-  get(path: string): LockHistory | undefined {
+  get(path: string): SeenLock | undefined {
     return this.#byPath.get(path);
   }
 
-  get all(): LockHistory[] {
+  get all(): SeenLock[] {
     return this.#byTurns();
   }
 
-  use(path: string, atMs: number): LockHistory {
+  use(path: string, atMs: number): SeenLock {
     let lock = this.#byPath.get(path);
     if (!lock) {
       this.#makeRoom();
-      const track = this.#ledger.newTrack('lock', this.#forgottenMs);
-      const contenders = new Contenders(path, track, this.#ledger, this.#forgottenMs);
-      lock = { path, track, contenders, turns: 0, openTurns: 0, usedMs: atMs };
+      const history = this.#histories.newHistory('lock', this.#forgottenMs);
+      const contenders = new Contenders(path, history, this.#histories, this.#forgottenMs);
+      lock = { path, history, contenders, turns: 0, openTurns: 0, usedMs: atMs };
       this.#byPath.set(path, lock);
     }
     lock.usedMs = Math.max(lock.usedMs, atMs);
@@ -69,7 +69,7 @@ export class Locks {
       .map(({ path, turns }) => ({ path, turns }));
   }
 
-  #byTurns(): LockHistory[] {
+  #byTurns(): SeenLock[] {
     return [...this.#byPath.values()].filter(({ turns }) => turns > 0).sort((a, b) => b.turns - a.turns);
   }
 
