@@ -247,6 +247,10 @@ Given a trace from "zootrope run --out", simulated or real, says what happened a
 claims. It also replays the trace: given the same input, the machines must do the same again. If
 another version wrote the trace and it doesn't replay, it is judged as recorded, with a warning.
 
+Given a recording from "zootrope watch --out" or a client's "trace" option, says whether two
+processes claimed the lock at once, and whether a call failed. A claim that nothing put at risk, or
+for which records are missing, is not tested, and fails.
+
   --seeds N            how many runs, each with a different seed (default 20)
   --allow-empty        passes if the pages have no figure, for hooks that check only changed pages
   --write              writes the verdict under each fence, for readers who see the page without
@@ -345,7 +349,7 @@ A PATH can be:
   - a server's dataDir, its version-2 folder, or one log in it
   - a folder with copies from several servers, which reveal more than one does
   - a client's log, which shows what it did after it lost a lock, or by itself why it lost a session
-  - a trace that a program recorded with zootrope/client
+  - a recording from "zootrope watch --out", or from a client's "trace" option
   - a .zip, .tar, .tar.gz or .tgz with any of these in it, up to 4 GB unpacked
 
   --path ZNODE         only what is at or below this znode, such as /jobs/report

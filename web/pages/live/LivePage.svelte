@@ -25,7 +25,7 @@
   const words = $derived(liveWords({ status, isGone, isPaused, hasRun: run !== undefined }));
   const debugging = new Debugging(() => run);
   const { cursor } = debugging;
-  const parts = { steps: 'Steps', results: 'Results' };
+  const parts = { steps: 'Steps', results: 'Results', processes: 'Processes' };
   let part = $state<keyof typeof parts>('steps');
   let view = $state<ReturnType<typeof Debugger>>();
   /** Sorted, so that the list doesn't change under the pointer when another lock becomes the busiest. */
@@ -147,7 +147,14 @@
       <Tabs label="Details" titles={parts} bind:chosen={part} />
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="part" aria-label={parts[part]} tabindex={part === 'steps' ? undefined : 0} {onscrollcapture}>
-        {#if part === 'steps'}<Steps {debugging} />{:else}<Results recorded={run} simulated={undefined} />{/if}
+        {#if part === 'steps'}<Steps {debugging} />
+        {:else if part === 'results'}
+          <Results recorded={run} simulated={undefined} />
+        {:else}
+          <ul>
+            {#each shown?.processes ?? [] as { name, pid } (name)}<li><b>{name}</b> is process {pid}</li>{/each}
+          </ul>
+        {/if}
       </section>
     </div>
   {/if}
@@ -199,6 +206,10 @@
   b {
     color: var(--ink);
     font-weight: 600;
+  }
+  li {
+    padding: 6px 0;
+    overflow-wrap: anywhere;
   }
   .actions {
     justify-content: space-between;

@@ -16,11 +16,16 @@ export interface LiveReading {
   locks: readonly string[];
   /** The one that the run is about. */
   lock: string | undefined;
+  /** Each participant, with the id of its latest process. */
+  processes: { name: string; pid: number | undefined }[];
 }
 
 onJob<LiveJob, LiveReading>(async ({ file, isLive }): Promise<LiveReading> => {
   const trace = await readTraceFile(file);
   const { cast = {}, recording } = trace.header;
   const run = Object.keys(cast).length > 0 ? debuggedRecording(trace, { isLive }) : undefined;
-  return { run, locks: recording?.locks.map(({ path }) => path) ?? [], lock: recording?.lock };
+  const processes = Object.entries(recording?.pids ?? {})
+    .map(([name, pids]) => ({ name, pid: pids.at(-1) }))
+    .sort((a, b) => a.name.localeCompare(b.name));
+  return { run, locks: recording?.locks.map(({ path }) => path) ?? [], lock: recording?.lock, processes };
 });
