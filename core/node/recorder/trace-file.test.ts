@@ -53,7 +53,7 @@ test('a closed client has left a trace that the commands open, and recording has
   expect(entering('held')).toEqual(['ana/lock']);
   expect(recording.active).toBeUndefined();
   expect(readdirSync(folder)).toEqual(['ana.ndjson']);
-  expect(await callZootrope('check', trace)).toMatchObject({ exit: 0 });
+  expect((await callZootrope('check', trace)).stdout).toContain('No recorded process had to wait');
   expect(await callZootrope('figure', trace, '--out', join(folder, 'ana.svg'))).toMatchObject({ exit: 0 });
   expect((await callZootrope('open', trace, '--out', join(folder, 'a.html'))).stdout).toContain('ana gets the lock');
 });
@@ -64,6 +64,19 @@ test('each file has the sessions that named it, also one after the other', async
   await takeTurn('cy', trace);
   expect(entering('held')).toEqual(['ana/lock', 'cy/lock']);
   expect(entering('held', other)).toEqual(['ben/lock']);
+});
+
+test('open tells every lock of a client, and check does not take two locks for one', async () => {
+  const options = { trace, timeoutMs: 40_000, closeWithinMs: 60_000 };
+  const ana = await connect(zoo.connectString, { ...options, name: 'ana' });
+  const ben = await connect(zoo.connectString, { ...options, name: 'ben' });
+  const locks = [await ana.lock('/first'), await ben.lock('/second')];
+  for (const lock of locks) await lock.release();
+  await Promise.all([ana.close(), ben.close()]);
+  const { stdout } = await callZootrope('open', trace, '--json');
+  const { incidents } = JSON.parse(stdout) as { incidents: { holdings: { name: string }[] }[] };
+  expect(incidents.map(({ holdings }) => holdings.map(({ name }) => name).join()).sort()).toEqual(['ana', 'ben']);
+  expect((await callZootrope('check', trace)).stdout).toContain('Not tested');
 });
 
 test('an earlier file is kept under a number', async () => {

@@ -39,6 +39,8 @@ export function openTrace(name: string | URL): TraceFile {
 export class TraceFile implements Output {
   readonly #file: ReplacedFile;
   readonly #merger = new Merger();
+  /** The traces of several clients are aligned by the time of day. */
+  readonly #wallOffsetMs = Date.now() - hostNowMs();
   #users = 0;
   #isFresh = true;
   /** The time of the latest line, once there is one. */
@@ -115,7 +117,9 @@ export class TraceFile implements Output {
   }
 
   #text(): string {
-    return writeTrace(this.#merger.trace(this.#lastAt ?? hostNowMs()));
+    const { header, records } = this.#merger.trace(this.#lastAt ?? hostNowMs(), { everyLock: true });
+    const startedAt = new Date(header.recording!.zeroMs + this.#wallOffsetMs).toISOString();
+    return writeTrace({ header: { ...header, startedAt }, records });
   }
 }
 
