@@ -9,7 +9,7 @@
  * It needs `npm run build`, and a system with signals.
  */
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { on, once, type EventEmitter } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -68,19 +68,25 @@ async function rendererCpuMs(browser: CDPSession): Promise<number> {
   return 1000 * processInfo.reduce((sum, { type, cpuTime }) => sum + (type === 'renderer' ? cpuTime : 0), 0);
 }
 
-/** Playwright has no session for a worker, so the commands go through the browser's. */
+/** Playwright has no session for a worker, so its commands go through the browser's. */
+async function askWorker(browser: CDPSession, sessionId: string, method: string): Promise<{ usedSize?: number }> {
+  const messages = on(browser as unknown as EventEmitter, 'Target.receivedMessageFromTarget');
+  await browser.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) });
+  for await (const [{ message }] of messages as AsyncIterable<[{ message: string }]>) {
+    const { id, result } = JSON.parse(message) as { id?: number; result?: object };
+    if (id === 1 && result) return result;
+    if (id === 1) break;
+  }
+  throw new Error(`the page's worker has refused ${method}`);
+}
+
 async function workersHeapMb(browser: CDPSession): Promise<number> {
   const { targetInfos } = await browser.send('Target.getTargets');
   let bytes = 0;
   for (const { targetId } of targetInfos.filter(({ type }) => type === 'worker')) {
     const { sessionId } = await browser.send('Target.attachToTarget', { targetId });
-    const ask = async (method: string) => {
-      const reply = new Promise<{ message: string }>((got) => browser.once('Target.receivedMessageFromTarget', got));
-      await browser.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) });
-      return (JSON.parse((await reply).message) as { result: { usedSize: number } }).result;
-    };
-    await ask('HeapProfiler.collectGarbage');
-    bytes += (await ask('Runtime.getHeapUsage')).usedSize;
+    await askWorker(browser, sessionId, 'HeapProfiler.collectGarbage');
+    bytes += (await askWorker(browser, sessionId, 'Runtime.getHeapUsage')).usedSize!;
     await browser.send('Target.detachFromTarget', { sessionId });
   }
   return bytes / 1e6;
@@ -97,6 +103,8 @@ async function soak(browser: Browser, watcher: Watcher, minutes: readonly number
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
   let redraws = 0;
   page.on('response', (response) => void (redraws += Number(response.url().includes(tracePath))));
+  // Both ends of a window are at the start of a redraw, so that it has only whole ones.
+  const nextRedraw = () => page.waitForResponse((response) => response.url().includes(tracePath), { timeout: 60_000 });
   await page.goto(url);
   await page.getByRole('slider', { name: 'Timeline' }).waitFor({ timeout: 60_000 });
   const meter = await openMeter(page);
@@ -105,9 +113,10 @@ async function soak(browser: Browser, watcher: Watcher, minutes: readonly number
   const results: Figures[] = [];
   for (const minute of minutes) {
     await sleep(Math.max(0, beganMs + minute * 60_000 - windowMs - performance.now()));
+    await nextRedraw();
     const before = { redraws, cpuMs: await rendererCpuMs(session) };
     await sleep(windowMs);
-    if (redraws === before.redraws) throw new Error(`the page has stopped redrawing by minute ${minute}`);
+    await nextRedraw();
     const redrawMs = ((await rendererCpuMs(session)) - before.cpuMs) / (redraws - before.redraws);
     const program = await watcher.memoryOf(programPid);
     const watch = await watcher.memoryOf(watcher.child.pid!);
