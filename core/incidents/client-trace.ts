@@ -112,8 +112,7 @@ function fileReader(name: string, note: (text: string) => void) {
     return readers.get(client)!;
   }
 
-  function onFault({ actor, change, fault }: RecordOf<'fault'>): void {
-    if (change !== 'begins') return;
+  function onFault({ actor, fault }: RecordOf<'fault'>): void {
     if (fault.type === 'kill' || fault.type === 'exit') readerOf(actor).begin(startedAtMs);
     if (fault.type !== 'gap' || (fault['of'] !== 'lock' && fault['of'] !== 'all')) return;
     note('has gaps, so some turns at a lock are missing');
@@ -129,7 +128,7 @@ function fileReader(name: string, note: (text: string) => void) {
     },
     add(record: TraceRecord): void {
       if (!isRecording || record.kind === 'step') readerOf(record.actor).add(record);
-      else if (record.kind === 'fault') onFault(record);
+      else if (record.kind === 'fault' && record.change === 'begins') onFault(record);
       else if (record.kind === 'znode' && record.why === 'expired')
         expiredMs.set(record.path, startedAtMs + record.atMs);
     },

@@ -13,11 +13,11 @@ export interface Happening extends Instant {
   /** A `fault` befalls a process, and a `risk` is a belief that is false or contested. Both are decisive. */
   weight?: 'fault' | 'risk' | 'change' | 'gap';
   /** It is routine, and only counted under this name when too much happens at once. */
-  tally?: Tally;
+  tally?: RoutineKind;
   cause?: Happening | undefined;
 }
 
-export type Tally = 'asks' | 'waits' | 'takes' | 'releases' | 'tries' | 'ok' | 'failed' | 'refused' | 'cancelled';
+export type RoutineKind = 'asks' | 'waits' | 'takes' | 'releases' | 'tries' | 'ok' | 'failed' | 'refused' | 'cancelled';
 
 export function isDecisive({ weight }: Happening): boolean {
   return weight === 'fault' || weight === 'risk';

@@ -3,7 +3,7 @@ import { groupBy } from '../../collections/group-by.ts';
 import { counted, formatCount } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import type { Instant } from '../stage/track.ts';
-import type { Happening, Tally } from './happening.ts';
+import type { Happening, RoutineKind } from './happening.ts';
 import type { LockWords } from './wording.ts';
 
 /** It stands at its last happening. */
@@ -58,7 +58,7 @@ function countingText(happenings: readonly Happening[], words: LockWords): strin
 }
 
 function deedsIn(happenings: readonly Happening[], { it, takes, releases }: LockWords): string[] {
-  const phrases: [Tally, (count: number) => string][] = [
+  const phrases: [RoutineKind, (count: number) => string][] = [
     ['asks', (count) => `asks for ${it} ${times(count)}`],
     ['takes', (count) => `${takes} ${times(count)}`],
     ['releases', (count) => `${releases} ${times(count)}`],

@@ -70,7 +70,7 @@ function shownPeriodOf({ facts, passages, isLive }: Narrative) {
       ? [
           {
             atMs: shown.fromMs,
-            text: `Before a long gap, the recording has more, from ${formatDuration(whole.fromMs)} on.`,
+            text: 'The recording has earlier events, before a long gap.',
           },
         ]
       : []),

@@ -4,9 +4,10 @@ import { textOf } from '../../../trace/fields.ts';
 import type { RecordOf } from '../../../trace/record.ts';
 import type { Step } from '../steps.ts';
 import { callsOf, type RecordedCall, type RecordedTry } from './calls.ts';
+import type { FaultPeriod } from './fault-periods.ts';
 import { type GapPeriod, gapsFor } from './gaps.ts';
 import { type RecordedMachine, type StatePeriod, statePeriodsOf } from './machines.ts';
-import { covers, outside, periodBetween, type RecordedPeriod, type RecordPlace, startOf } from './periods.ts';
+import { covers, outside, type RecordedPeriod, type RecordPlace, startOf } from './periods.ts';
 
 export type LockBelief = 'asking' | 'waiting' | 'holding' | 'doubting' | 'releasing' | 'leaving' | 'lost' | 'failed';
 
@@ -40,15 +41,13 @@ export interface RecordedProcess {
   absences: (RecordedPeriod & { how: 'killed' | 'exited' })[];
 }
 
-type Fault = RecordOf<'fault'>;
-
 export interface ProcessRecords {
   name: string;
   cast: Omit<RecordedMachine, 'periods'>[];
   steps: Step[];
   /** To the program's functions. */
   sends: RecordOf<'send'>[];
-  faults: Fault[];
+  faults: FaultPeriod[];
   gaps: GapPeriod[];
 }
 
@@ -67,7 +66,7 @@ export function processOf(
   { name, cast, steps, sends, faults, gaps }: ProcessRecords,
   end: RecordPlace,
 ): RecordedProcess {
-  const absences = absencesOf(faults, end);
+  const absences = absencesOf(faults);
   // What is left of a trimmed period makes the state right at its end, so only the other gaps break the chain of steps.
   const lost = gaps.filter(({ of, why }) => of === 'all' && why !== 'trimmed');
   const breaks = [...absences, ...lost].map(startOf).sort((a, b) => a.seq - b.seq);
@@ -92,7 +91,7 @@ export function processOf(
         address,
         states: periods.map(({ state, ...period }) => ({ ...period, state: state.replace('halfOpen', 'half-open') })),
       })),
-    freezes: faultPeriodsOf(faults, 'pause', end),
+    freezes: faults.filter(({ fault }) => fault.type === 'pause'),
     gaps,
     absences,
   };
@@ -113,21 +112,10 @@ function callsOutside(calls: readonly RecordedCall[], gaps: readonly GapPeriod[]
   });
 }
 
-/** A process has one fault of a type at a time, and its end ends all the others. */
-function faultPeriodsOf(faults: readonly Fault[], type: string, end: RecordPlace): RecordedPeriod[] {
-  return faults.flatMap((record, index) => {
-    if (record.fault.type !== type || record.change !== 'begins') return [];
-    const isOver = ({ fault, change }: Fault, at: number): boolean =>
-      at > index && (change === 'ends' ? fault.type === type : fault.type === 'kill' || fault.type === 'exit');
-    return periodBetween(record, faults.find(isOver) ?? end);
-  });
-}
-
-function absencesOf(faults: readonly Fault[], end: RecordPlace): RecordedProcess['absences'] {
-  return [
-    ...faultPeriodsOf(faults, 'kill', end).map((period) => ({ ...period, how: 'killed' as const })),
-    ...faultPeriodsOf(faults, 'exit', end).map((period) => ({ ...period, how: 'exited' as const })),
-  ].sort((a, b) => a.fromSeq - b.fromSeq);
+function absencesOf(faults: readonly FaultPeriod[]): RecordedProcess['absences'] {
+  return faults.flatMap(({ fault: { type }, ...period }) =>
+    type === 'kill' || type === 'exit' ? { ...period, how: type === 'kill' ? 'killed' : 'exited' } : [],
+  );
 }
 
 /** @returns the step at which the only session that is open during a belief begins to close. */
