@@ -17,22 +17,20 @@ import { coverageOf } from './judge/untested.ts';
 import { headlineOf } from './judge/verdict.ts';
 import { countsCharges, verdictOfCalls } from './own-code/calls-verdict.ts';
 import { topicsOf } from './own-code/cautions.ts';
-import { judgeCalls } from './own-code/play-calls.ts';
 import type { Harm } from '../../analysis/check/harm.ts';
-import type { Trace } from '../../trace/record.ts';
 import type { TextRun } from './run.ts';
 
 /** @returns the stage of a text's run; undefined for a text with diagnostics, which has no run. */
 export function stageOfText(played: TextRun): Stage | undefined {
   const { run, setup } = played;
-  const stage = run && setup && stageOf(stagedRunOfText({ run, setup }));
+  const stage = run && setup && stageOf(stagedRunOfText(played));
   if (stage) annotateSteps(stage, played);
   return stage;
 }
 
 /** @param played a valid text's run. */
 export function sequenceOfText(played: TextRun, notes: AuthorsWords['notes'] = played.script.notes): Sequence {
-  const { run, setup, script, judged = [] } = played;
+  const { setup, script, judged = [] } = played;
   const verdict = judged.map(({ says }) => says).join(' ') || undefined;
   const { settings } = script;
   const participants = participantsOf(script);
@@ -41,7 +39,7 @@ export function sequenceOfText(played: TextRun, notes: AuthorsWords['notes'] = p
     .filter((address) => address.endsWith('/asker'))
     .map(participantOf)
     .filter((who) => !setup!.names.includes(who));
-  return sequenceOf(stagedRunOfText({ run: run!, setup: setup! }), {
+  return sequenceOf(stagedRunOfText(played), {
     notes,
     verdict,
     doubt: doubtAbout(played),
@@ -66,8 +64,7 @@ function doubtAbout(played: TextRun): string | undefined {
 }
 
 /** Over HTTP, which requests belong to one call or order is a guess, so only harm that the verdict rests on is shown. */
-function seenHarms(trace: Trace, harms: readonly Harm[]): Harm[] {
-  const played = judgeCalls(trace);
+function seenHarms(played: TextRun, harms: readonly Harm[]): Harm[] {
   if (verdictOfCalls(played).status !== 'broken') return [];
   const wrong = played.script.expects.find((_, at) => !played.judged![at]!.holds && !played.judged![at]!.isVacuous);
   const charges = harms.filter(({ kind }) => kind !== 'failed-call');
@@ -76,8 +73,11 @@ function seenHarms(trace: Trace, harms: readonly Harm[]): Harm[] {
   return topicsOf(wrong).every((topic) => topic === 'call') ? [] : [...harms];
 }
 
-export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | 'setup'>>): Run {
-  const harms = run.trace.header.ownCode?.onDemand ? seenHarms(run.trace, harmsOf(run, setup)) : harmsOf(run, setup);
+/** @param played a valid text's run. One of somebody's own code must have been judged. */
+export function stagedRunOfText(played: Pick<TextRun, 'run' | 'setup'> | TextRun): Run {
+  const [run, setup] = [played.run!, played.setup!];
+  const isOverHttp = 'judged' in played && run.trace.header.ownCode?.onDemand === true;
+  const harms = isOverHttp ? seenHarms(played, harmsOf(run, setup)) : harmsOf(run, setup);
   // The text's own figure may end before the run does, and a figure leaves out what happens at its very end.
   const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: run, endMs: run.endMs + 1 };
   return { ...run, harms, actors: setup.actors, figure: timelineOf(run.trace, spec) };

@@ -75,9 +75,7 @@ export function callsPicture(played: SeenRun, story: CallsStory, failure: string
   const claims = captionsOf(played, failure)
     .filter((text) => text !== title)
     .map((text, at): SequenceOutcome => ({ text, look: at === 0 ? 'harm' : 'plain' }));
-  return markupOf(
-    svgFile(sequenceDrawings({ ...sequence, claims })('wide'), { title, heading: title, theme: 'light' }),
-  );
+  return markupOf(svgFile(sequenceDrawings({ ...sequence, claims })('wide'), { title, heading: title }));
 }
 
 function titleOf(played: TextRun): string {

@@ -9,11 +9,12 @@ const drawableText = /^[\n -~\u00a0«°·»×äéöü\u2009–—‘’“”…
 
 let started: Promise<Uint8Array[]> | undefined;
 
-/** @param svg in a fixed theme. @returns undefined if its text has a character that would come out as a box. */
+/** @returns it in the light theme; undefined if its text has a character that would come out as a box. */
 export async function figurePng(svg: string): Promise<Uint8Array | undefined> {
   if (!drawableText.test(svg)) return undefined;
   const fontBuffers = await (started ??= start());
-  return new Resvg(svg, { font: { fontBuffers }, fitTo: { mode: 'zoom', value: 1.5 } }).render().asPng();
+  const light = svg.replace(/light-dark\((#\w+), ?#\w+\)/g, '$1');
+  return new Resvg(light, { font: { fontBuffers }, fitTo: { mode: 'zoom', value: 1.5 } }).render().asPng();
 }
 
 /** Starts the renderer. @returns its fonts. */

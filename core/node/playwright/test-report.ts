@@ -112,7 +112,7 @@ async function attachAll(testInfo: TestInfo, results: Results, startedAtMs: numb
   const failureBeside = (result: object) => (result === cause ? undefined : failureOf(testInfo));
   const story = service && (await storyOf(results, startedAtMs));
   const drawn = await zoo
-    ?.draw({ startedAtMs, failure: failureBeside(zoo), service: story?.service, theme: 'light' })
+    ?.draw({ startedAtMs, failure: failureBeside(zoo), service: story?.service })
     .catch((error: unknown) => {
       // Its process may be gone. The verdicts and the service's pictures still help.
       testInfo.annotations.push({

@@ -33,7 +33,7 @@ export function readTextTrace(trace: Trace): TraceReading {
 }
 
 function show(played: TextRun): ShownRun {
-  const debugged = debuggedRun(stagedRunOfText({ run: played.run!, setup: played.setup! }), played.figure!);
+  const debugged = debuggedRun(stagedRunOfText(played), played.figure!);
   annotateSteps(debugged.stage, played);
   return { ...debugged, headline: ['', textRun(played).lead], results: resultsOf(played) };
 }

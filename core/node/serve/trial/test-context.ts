@@ -8,8 +8,6 @@ export interface TestContext {
   startedAtMs: number;
   /** Why the test failed, unless the trial's own verdict failed it. */
   failure?: string | undefined;
-  /** Fixes the picture's colours. Otherwise they follow the reader's. */
-  theme?: 'light' | undefined;
   /** What the test's service did meanwhile, in order. */
   service?: { name: string; events: RequestEvent[] } | undefined;
 }

@@ -70,7 +70,6 @@ const serviceEvent = v.object({
 const contextSchema = v.object({
   startedAtMs: time,
   failure: v.optional(v.string()),
-  theme: v.optional(v.literal('light')),
   service: v.optional(v.object({ name: v.string(), events: v.array(serviceEvent) })),
 });
 
@@ -85,7 +84,7 @@ export function trialReport(trial: Trial<Cluster>, verdict: ShownVerdict, contex
   const picture = { ...diagramOf(source, context, pictureExcerpt).sequence, claims };
   const { sequence, steps } = diagramOf(source, context, pageExcerpt);
   return {
-    svg: markupOf(svgFile(sequenceDrawings(picture)('wide'), { title, heading: title, theme: context.theme })),
+    svg: markupOf(svgFile(sequenceDrawings(picture)('wide'), { title, heading: title })),
     html: stepsPage(sequence, steps, title, claims.map(({ text }) => text).join(' ')),
   };
 }
