@@ -123,14 +123,13 @@ async function callRecipe<T>(
       }),
     );
   // Field by field: spread copies get several object shapes, and all code that reads them is compiled for each.
-  const { subscribe, now, opensAnother, defer, trace, errorOf, runRecipe, guardWork } = session;
+  const { subscribe, now, opensAnother, defer, errorOf, runRecipe, guardWork } = session;
   const recipeSession: RecipeSession = {
     submit,
     subscribe,
     now,
     opensAnother,
     defer,
-    trace,
     errorOf,
     runRecipe,
     guardWork,

@@ -1,13 +1,13 @@
 import type { ClientRequest } from 'node:http';
 import type { Socket } from 'node:net';
-import type { RecordedScope, Recorder } from './recorder.ts';
+import type { LineWriter, RecordedScope } from './line-writer.ts';
 
 /**
  * Records the local port of each HTTP request, by which a server's record of the request can be matched to the try that sent it.
  *
  * @returns a function that stops it.
  */
-export function followHttpRequests(recorder: Recorder): () => void {
+export function followHttpRequests(recorder: LineWriter): () => void {
   const channels = process.getBuiltinModule('node:diagnostics_channel');
   /** A request may wait for a connection, and is then sent in the asynchronous context of another request. */
   const scopes = new WeakMap<object, RecordedScope>();

@@ -1,7 +1,7 @@
 import type { MachineLine, StepLine } from '../../trace/recording/line.ts';
 import type { StepRecord, Typed } from '../../trace/record.ts';
+import type { DeclaredMachine, LineOutput, LineWriter } from './line-writer.ts';
 import { isPolicy, listedMessage, listedSettings, type Vocabulary } from './listed-fields.ts';
-import type { Output, Recorder } from './recorder.ts';
 import { actorVocabulary, ListedPaths, ownVocabulary } from './vocabularies.ts';
 
 /** What is known about a machine when it starts. */
@@ -13,20 +13,20 @@ export interface MachineFacts extends Pick<MachineLine, 'machine' | 'name' | 'st
   /** Whether it is an XState actor, to which the user can send events. */
   isActor?: boolean;
   /** The file of a session's option `trace`. */
-  trace?: Output | undefined;
+  trace?: LineOutput | undefined;
 }
 
 /** The timers in `set` are due at times on the clock of `atMs`. */
 export type RecordedStep = Pick<StepRecord, 'atMs' | 'event' | 'from' | 'to' | 'effects' | 'set' | 'cancelled'>;
 
 /** Records one machine, and remembers what it takes to declare the machine again. */
-export class MachineRecording {
+export class MachineRecording implements DeclaredMachine {
   readonly id: number;
   readonly isPolicy: boolean;
   /** The session machine that this machine belongs to, which may be itself. A policy has none. */
   readonly owner: MachineRecording | undefined;
-  readonly trace: Output | undefined;
-  readonly #recorder: Recorder;
+  readonly trace: LineOutput | undefined;
+  readonly #recorder: LineWriter;
   readonly #declared: Omit<MachineLine, 'at'>;
   /** The machines that its declaration mentions. */
   readonly #mentioned: MachineRecording[];
@@ -36,7 +36,7 @@ export class MachineRecording {
   #edition = -1;
   #check: 'none' | 'expected' | 'running' = 'none';
 
-  constructor(recorder: Recorder, id: number, facts: MachineFacts) {
+  constructor(recorder: LineWriter, id: number, facts: MachineFacts) {
     const { input, session, lock, continues, isActor, trace, ...plain } = facts;
     const { chroot = '', name } = input as { chroot?: string; name?: unknown };
     this.id = id;
@@ -59,7 +59,6 @@ export class MachineRecording {
     if (continues) this.#declared.name = continues.#declared.name;
   }
 
-  /** Writes its `machine` line, unless the recorder's current edition has one. */
   declare(at: number): void {
     if (this.#edition === this.#recorder.edition) return;
     this.#edition = this.#recorder.edition;
@@ -92,7 +91,6 @@ export class MachineRecording {
     this.#declared.state = to;
   }
 
-  /** Whether this lock is lost, or in doubt for a real reason. */
   isDoubted(): boolean {
     return this.#check !== 'running' && /^(doubtful|lost)/.test(this.#declared.state ?? '');
   }

@@ -8,35 +8,20 @@ import type { AsyncLocalStorage } from 'node:async_hooks';
 import { beatMs, type Line, type Scope, type WhyAbandoned } from '../../trace/recording/line.ts';
 import { every, hostNowMs } from './host-clock.ts';
 import { followHttpRequests } from './http-requests.ts';
+import type { DeclaredMachine, LineOutput, LineWriter, RecordedScope } from './line-writer.ts';
 import { MachineRecording, type MachineFacts } from './machine-recording.ts';
-import { sharedRecording, type SharedRecording } from './shared-recording.ts';
+import { sharedRecording } from './shared-recording.ts';
 import { StepFiles } from './step-files.ts';
-
-/** Where lines go. None of its methods may throw. */
-export interface Output {
-  /** Called before the lines of each fact. @returns whether the output starts afresh, and so needs the machines declared again. */
-  begin(at: number, isLast: boolean): boolean;
-  /** @param owner the session that the line is about, if any. */
-  write(line: Line, owner: MachineRecording | undefined): void;
-}
-
-export interface RecordedScope {
-  /** From the outermost to the nearest. */
-  locks?: readonly MachineRecording[] | undefined;
-  within?: Scope['within'];
-}
 
 /** How many sessions and locks, and how many policies, are declared again at once. The others are declared at their next step. */
 const mostRestated = 500;
 
-export class Recorder {
-  /** Grows whenever an output starts afresh. */
+export class Recorder implements LineWriter {
   edition = 0;
-  /** Why the signals with these reasons were aborted. */
   readonly reasons = new WeakMap<object, WhyAbandoned>();
-  readonly #outputs = new Set<Output>();
-  readonly #busyPolicies = new Set<MachineRecording>();
-  readonly #busyRecipes = new Set<MachineRecording>();
+  readonly #outputs = new Set<LineOutput>();
+  readonly #busyPolicies = new Set<DeclaredMachine>();
+  readonly #busyRecipes = new Set<DeclaredMachine>();
   readonly #scopes: AsyncLocalStorage<RecordedScope>;
   #ids = 0;
   /** It is set from the first line on, so that a process which only imports the package does nothing. */
@@ -46,12 +31,12 @@ export class Recorder {
     this.#scopes = new (process.getBuiltinModule('node:async_hooks').AsyncLocalStorage)();
   }
 
-  add(output: Output): void {
+  add(output: LineOutput): void {
     this.#outputs.add(output);
     sharedRecording.active = this;
   }
 
-  remove(output: Output): void {
+  remove(output: LineOutput): void {
     this.#outputs.delete(output);
     if (this.#outputs.size > 0) return;
     sharedRecording.active = undefined;
@@ -68,7 +53,6 @@ export class Recorder {
     return new MachineRecording(this, this.nextId(), facts);
   }
 
-  /** Call it before writing the lines of a fact. @returns the time of those lines. */
   begin(isLast = false): number {
     const at = hostNowMs();
     let isFresh = false;
@@ -82,18 +66,17 @@ export class Recorder {
     return at;
   }
 
-  write(line: Line, owner?: MachineRecording): void {
+  write(line: Line, owner?: DeclaredMachine): void {
     for (const output of this.#outputs) output.write(line, owner);
   }
 
-  setResting(machine: MachineRecording, isResting: boolean): void {
+  setResting(machine: DeclaredMachine, isResting: boolean): void {
     const busy = machine.isPolicy ? this.#busyPolicies : this.#busyRecipes;
     if (isResting) return void busy.delete(machine);
     busy.add(machine);
     if (busy.size > mostRestated) busy.delete(busy.values().next().value!);
   }
 
-  /** The lock and the try around the code that is running. */
   scope(): RecordedScope {
     return this.#scopes.getStore() ?? {};
   }
@@ -102,7 +85,6 @@ export class Recorder {
     return this.#scopes.run(scope, work);
   }
 
-  /** @returns the fields that name a scope in a line, whose lock it declares. */
   mention({ locks, within }: RecordedScope, at: number): Scope {
     const lock = locks?.at(-1);
     lock?.declare(at);
@@ -124,13 +106,14 @@ export class Recorder {
 
 /** @returns the thread's recorder, which is active while it has an output. */
 export function threadRecorder(): Recorder {
-  return (sharedRecording.created ??= new Recorder());
+  return (sharedRecording.created ??= new Recorder()) as Recorder;
 }
 
-function startedByEnvironment(): SharedRecording {
+function startedByEnvironment(): { readonly active: Recorder | undefined } {
   const folder = globalThis.process?.env?.['ZOOTROPE_RECORD'];
   if (folder && !sharedRecording.created) threadRecorder().add(new StepFiles(folder));
-  return sharedRecording;
+  return sharedRecording as { active: Recorder | undefined };
 }
 
-export const recording: Readonly<Pick<SharedRecording, 'active'>> = startedByEnvironment();
+/** `active` is undefined while nothing is recorded, which is all that the hooks then look at. */
+export const recording: { readonly active: Recorder | undefined } = startedByEnvironment();

@@ -1,12 +1,10 @@
 /** The recorder's state, apart from its code, which the recipes that also run in a lesson's sandbox can do without. */
 
-import type { MachineRecording } from './machine-recording.ts';
-import type { Recorder } from './recorder.ts';
+import type { DeclaredMachine, LineWriter } from './line-writer.ts';
 
-export interface SharedRecording {
-  /** It is undefined while nothing is recorded, which is all that the hooks then look at. */
-  active: Recorder | undefined;
-  created: Recorder | undefined;
+interface SharedRecording {
+  active: LineWriter | undefined;
+  created: LineWriter | undefined;
 }
 
 /** Copies of the package in one thread share a recorder. Change the number whenever they could not. */
@@ -24,7 +22,7 @@ export function lockLost<Reason extends object>(reason: Reason): Reason {
 const deepestNesting = 4;
 
 /** Runs the work that a lock protects. */
-export function underLock<Result>(lock: MachineRecording | undefined, work: () => Result): Result {
+export function underLock<Result>(lock: DeclaredMachine | undefined, work: () => Result): Result {
   const recorder = sharedRecording.active;
   if (!recorder || !lock) return work();
   const { locks = [], within } = recorder.scope();

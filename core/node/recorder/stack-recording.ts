@@ -1,5 +1,6 @@
 import type { WhyAbandoned } from '../../trace/recording/line.ts';
-import type { RecordedScope, Recorder } from './recorder.ts';
+import type { RecordedScope } from './line-writer.ts';
+import type { Recorder } from './recorder.ts';
 
 /** A call of the program's, such as `call#3`. */
 interface Caller {

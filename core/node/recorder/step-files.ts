@@ -7,8 +7,8 @@
  */
 
 import type { Line } from '../../trace/recording/line.ts';
+import type { LineOutput } from './line-writer.ts';
 import { processLine } from './process-line.ts';
-import type { Output } from './recorder.ts';
 
 const fileBytes = 2 << 20;
 const keptFiles = 4;
@@ -23,7 +23,7 @@ interface Chunk {
   text: string;
 }
 
-export class StepFiles implements Output {
+export class StepFiles implements LineOutput {
   readonly #fs = process.getBuiltinModule('node:fs');
   readonly #stem: string;
   readonly #isPrompt: boolean;

@@ -6,9 +6,9 @@ import { writeTrace } from '../../trace/ndjson.ts';
 import type { Line } from '../../trace/recording/line.ts';
 import { Merger } from '../../trace/recording/merger.ts';
 import { hostNowMs } from './host-clock.ts';
-import type { MachineRecording } from './machine-recording.ts';
+import type { DeclaredMachine, LineOutput } from './line-writer.ts';
 import { processLine } from './process-line.ts';
-import { threadRecorder, type Output } from './recorder.ts';
+import { threadRecorder } from './recorder.ts';
 import { ReplacedFile } from './replaced-file.ts';
 
 /** After merging for a millisecond, it leaves the program alone for this many. */
@@ -36,7 +36,7 @@ export function openTrace(name: string | URL): TraceFile {
   return file;
 }
 
-export class TraceFile implements Output {
+export class TraceFile implements LineOutput {
   readonly #file: ReplacedFile;
   readonly #merger = new Merger();
   /** The traces of several clients are aligned by the time of day. */
@@ -86,7 +86,7 @@ export class TraceFile implements Output {
     return true;
   }
 
-  write(line: Line, owner: MachineRecording | undefined): void {
+  write(line: Line, owner: DeclaredMachine | undefined): void {
     if (owner && owner.trace !== this) return;
     this.#merger.add('own', line);
     this.#lastAt = line.at;
