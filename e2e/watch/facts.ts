@@ -2,7 +2,7 @@
 import { noticeableMs } from '../../core/analysis/facts/overlaps.ts';
 import { beatMs } from '../../core/trace/recording/line.ts';
 import type { Fact } from './match.ts';
-import { sessionTimeoutMs, tryTimeoutMs } from './plan.ts';
+import { jobsOf, sessionTimeoutMs, tryTimeoutMs } from './plan.ts';
 import type { Bracket, Life, LogEntry, ServerZnode, Truth } from './truth.ts';
 
 type Period = Fact & { to: Bracket; who: string };
@@ -195,7 +195,7 @@ function outcomesOf({ log }: Life, begun: LogEntry, end: LogEntry | undefined): 
 function breakerStatesOf(life: Life, path: string): Fact[] {
   const last = lastMoment(life);
   const state = (name: string) => `${life.name} ${name}`;
-  return [...new Set(life.log.flatMap(({ job }) => job ?? []))].flatMap((job) => {
+  return jobsOf(life).flatMap((job) => {
     const first = life.log.find((entry) => entry.job === job && entry.type === 'tries');
     const moves = life.log.filter((entry) => entry.job === job && entry.type === 'breaker');
     // A breaker is closed from some time before its first call.
@@ -236,5 +236,10 @@ function faultsOf(life: Life): Fact[] {
       },
     ];
   });
-  return killed ? [...silences, { kind: 'death', what: [name], from: endOf(life), is: 'certain' }] : silences;
+  return killed
+    ? [
+        ...silences,
+        { kind: 'death', what: [name], from: endOf(life), is: log.some(({ job }) => job) ? 'certain' : 'possible' },
+      ]
+    : silences;
 }

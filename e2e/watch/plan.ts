@@ -46,6 +46,12 @@ export interface Plan {
   nextAnswer: () => { status: number; afterMs: number };
 }
 
+/** The paths of the locks that a process takes, as in its log. */
+export function jobsOf({ style }: Replica): string[] {
+  if (style === 'wrappers') return ['none'];
+  return style === 'twoLocks' ? ['/jobs/a', '/jobs/b'] : ['/jobs/a'];
+}
+
 export function planOf(seed: number): Plan {
   const [draw, answer] = [streams(seed)('plan'), streams(seed)('service')];
   const oneOf = <Item>(items: readonly Item[]): Item => items[Math.floor(draw() * items.length)]!;

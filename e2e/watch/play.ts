@@ -11,6 +11,7 @@ import { followRecordings } from '../../core/node/recording/recordings.ts';
 import { observeServer } from '../../core/node/watch/observe-server.ts';
 import { writeTrace } from '../../core/trace/ndjson.ts';
 import type { Line } from '../../core/trace/recording/line.ts';
+import type { Observation } from '../../core/trace/recording/observation.ts';
 import { type Plan, type Replica, sessionTimeoutMs, type Strike, tryTimeoutMs } from './plan.ts';
 import { type Life, type LogEntry, nowMs, type Truth } from './truth.ts';
 import { type WitnessedServer, witnessedServer } from './witnessed-server.ts';
@@ -35,10 +36,14 @@ export async function play(plan: Plan, recordings: string): Promise<Played> {
   const logs = mkdtempSync(join(tmpdir(), 'zootrope-logs-'));
   const [server, service] = [await witnessedServer(), await startService(plan)];
   const followed = followRecordings(recordings);
-  const observer = await observeServer(server.connectString, (line) => {
+  const observe = (line: Observation): void => {
     server.heard(line);
     followed.observe(line);
-  });
+  };
+  // On a starved machine, its first session can time out.
+  const observer = await observeServer(server.connectString, observe).catch(() =>
+    observeServer(server.connectString, observe),
+  );
   const all: Running[] = [];
   const shots: Shot[] = [];
   const paths = plan.replicas.some(({ style }) => style === 'twoLocks') ? ['/jobs/a', '/jobs/b'] : ['/jobs/a'];
@@ -64,14 +69,15 @@ export async function play(plan: Plan, recordings: string): Promise<Played> {
 
   try {
     plan.replicas.forEach(start);
-    await service.until(() => all.every(({ pid }) => service.callers.has(pid)));
+    await service.nextCall(() => all.every(({ pid }) => service.callers.has(pid)), 20_000);
     const lasting: Promise<void>[] = [];
     const struck = new Set<Running>();
     for (const strike of plan.strikes) {
       const isFit = (life: Running) => !life.killed && !struck.has(life) && life.style !== 'wrappers';
       if (!all.some(isFit)) await Promise.all(lasting);
       if (!all.some(isFit)) break;
-      const caller = await service.nextCaller(all, isFit);
+      const pid = await service.nextCall((caller) => all.some((life) => life.pid === caller && isFit(life)), 3000);
+      const caller = all.find((life) => life.pid === pid) ?? all.find(isFit)!;
       const other = all.find((life) => life !== caller && !life.killed && !struck.has(life));
       const target = strike.target === 'other' && other && service.callers.has(other.pid) ? other : caller;
       struck.add(target);
@@ -80,7 +86,7 @@ export async function play(plan: Plan, recordings: string): Promise<Played> {
       if (strike === plan.strikes[0]) shoot(paths[0]!, true);
     }
     await Promise.all(lasting);
-    await service.until(() => service.callCount() >= plan.leastCalls || all.every(({ killed }) => killed));
+    if (plan.leastCalls > 0) await service.nextCall(() => service.callCount() >= plan.leastCalls, 10_000);
     for (const { child } of all) child.stdin!.end();
     await Promise.all(all.map(({ exited }) => exited));
     const crashed = all.find(({ child, killed }) => !killed && child.exitCode !== 0);
@@ -150,21 +156,27 @@ async function startService({ nextAnswer }: Plan) {
     calls.emit('call', Number(url!.slice(1)));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const nextCall = async () => ((await once(calls, 'call', { signal: AbortSignal.timeout(60_000) })) as [number])[0];
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     callers,
     callCount: (): number => callCount,
-    async until(isMet: () => boolean): Promise<void> {
-      while (!isMet()) await nextCall();
-    },
-    async nextCaller(all: readonly Running[], isFit: (life: Running) => boolean): Promise<Running> {
-      for (;;) {
-        const caller = await nextCall();
-        const life = all.find(({ pid }) => pid === caller);
-        if (life && isFit(life)) return life;
-      }
-    },
+    /**
+     * Waits for a call that meets a condition. On a starved machine, sessions may expire before anybody gets to call. The run then goes
+     * on without that call, since its picture has to be true all the same.
+     *
+     * @returns the caller's process id, or undefined after `withinMs`.
+     */
+    nextCall: (isFit: (pid: number) => boolean, withinMs: number) =>
+      new Promise<number | undefined>((resolve) => {
+        const timer = setTimeout(end, withinMs);
+        const onCall = (pid: number): void => void (isFit(pid) && end(pid));
+        function end(pid?: number): void {
+          clearTimeout(timer);
+          calls.off('call', onCall);
+          resolve(pid);
+        }
+        calls.on('call', onCall);
+      }),
     async failFor(ms: number): Promise<void> {
       outages++;
       await sleep(ms);
@@ -185,7 +197,7 @@ function lifeOf({ child: _, exited: __, ...life }: Running, logs: string, record
   });
   const lines = linesIn<Line>(recordings, life.pid);
   const isPrompt = lines.some((line) => line.kind === 'process' && line.isPrompt);
-  return { ...life, log, isPrompt, recordedUntilMs: Math.max(...lines.map(({ at }) => at)) };
+  return { ...life, log, isPrompt, recordedUntilMs: Math.max(0, ...lines.map(({ at }) => at)) };
 }
 
 /** @returns the whole lines of a process's files. */
