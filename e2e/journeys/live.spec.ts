@@ -61,8 +61,11 @@ test('the live page follows a program, pauses, shows another lock, and saves a f
     await detail(page, 'Processes').click();
     await expect(page.getByRole('region', { name: 'Processes' })).toHaveText(/ana is process \d+/);
 
+    await button(page, 'Pause the picture').click();
     watch.child.stdin.end();
-    await expect(state(page)).toContainText('The program has ended');
+    await expect(state(page)).toContainText('End shows the rest');
+    await button(page, 'Go live').click();
+    await expect(state(page)).toHaveText(/^\s*The program has ended/);
     expect((await watch.done).exit).toBe(0);
     const downloading = page.waitForEvent('download');
     await button(page, 'Save the recording').click();

@@ -20,9 +20,9 @@
   const { here, lock }: { here: Location; lock: string | null } = $props();
 
   const live = new FollowedRun(showPresent);
-  const { shown, status, isGone, isPaused } = $derived(live);
+  const { shown, status, isGone, isPaused, hasMore } = $derived(live);
   const run = $derived(shown?.run);
-  const words = $derived(liveWords({ status, isGone, isPaused, hasRun: run !== undefined }));
+  const words = $derived(liveWords({ status, isGone, isPaused, hasMore, hasRun: run !== undefined }));
   const debugging = new Debugging(() => run);
   const { cursor } = debugging;
   const parts = { steps: 'Steps', results: 'Results', processes: 'Processes' };

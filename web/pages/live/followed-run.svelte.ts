@@ -12,6 +12,10 @@ export interface Snapshot extends LiveReading {
 /** The least rest between two redraws. A slow machine rests as long as the redraw took, so that the program gets its share. */
 const restMs = 400;
 const restWhileGoneMs = 2000;
+/** A `watch` that has been suspended accepts a request and never answers it. The page mustn't claim to be live meanwhile. */
+const answerWithinMs = 10_000;
+
+const get = (path: string): Promise<Response> => fetch(path, { signal: AbortSignal.timeout(answerWithinMs) });
 
 /** Follows `zootrope watch`: one request at a time, and none while the page is hidden. */
 export class FollowedRun {
@@ -25,7 +29,7 @@ export class FollowedRun {
   problem = $state('');
   #wanted: string | null = null;
   /** What arrived during a pause. */
-  #held: Snapshot | undefined;
+  #held = $state.raw<Snapshot>();
   /** Names the last trace that was fetched, if its program had ended, so that it can't change. */
   #finalKey: string | undefined;
   #wake: (() => void) | undefined;
@@ -42,6 +46,11 @@ export class FollowedRun {
     };
   }
 
+  /** Whether a pause is keeping a later part of the run from the reader. */
+  get hasMore(): boolean {
+    return this.#held !== undefined;
+  }
+
   pause(): void {
     this.isPaused = true;
   }
@@ -56,6 +65,7 @@ export class FollowedRun {
   /** @param lock null for the busiest. */
   choose(lock: string | null): void {
     this.#wanted = lock;
+    this.#finalKey = undefined;
     this.resume();
   }
 
@@ -105,7 +115,7 @@ async function fetchStatus(): Promise<WatchStatus | undefined> {
   // On any other site the request could only fail.
   if (location.protocol !== 'http:') return undefined;
   try {
-    const status = (await (await fetch(statusPath)).json()) as WatchStatus;
+    const status = (await (await get(statusPath)).json()) as WatchStatus;
     return typeof status.runId === 'string' ? status : undefined;
   } catch {
     return undefined;
@@ -115,7 +125,7 @@ async function fetchStatus(): Promise<WatchStatus | undefined> {
 /** @returns undefined if `watch` has just stopped. @throws what `watch` says, if it can't make the trace. */
 async function fetchTrace(lock: string | null): Promise<Blob | undefined> {
   const query = lock === null ? '' : `?${new URLSearchParams({ lock }).toString()}`;
-  const response = await fetch(tracePath + query).catch(() => undefined);
+  const response = await get(tracePath + query).catch(() => undefined);
   if (response?.ok === false) throw new Error(await response.text());
   return response?.blob().catch(() => undefined);
 }

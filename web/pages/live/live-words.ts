@@ -5,6 +5,7 @@ export interface LiveState {
   isGone: boolean;
   isPaused: boolean;
   hasRun: boolean;
+  hasMore: boolean;
 }
 
 export interface LiveWords {
@@ -14,11 +15,15 @@ export interface LiveWords {
 }
 
 /** Says whether the page shows the present, and if not, why. Screen readers announce it, so it never has a time or a count. */
-export function liveWords({ status, isGone, isPaused, hasRun }: LiveState): LiveWords {
+export function liveWords({ status, isGone, isPaused, hasRun, hasMore }: LiveState): LiveWords {
   if (!status)
     return isGone
       ? { state: 'absent', title: 'Not connected', detail: 'zootrope watch isn’t running at this address.' }
       : { state: 'connecting', title: 'Connecting …', detail: '' };
+  if (hasMore && (isGone || status.exit !== undefined)) {
+    const what = status.exit === undefined ? 'zootrope watch has stopped' : 'The program has ended';
+    return { state: 'paused', title: 'Paused', detail: `${what}. End shows the rest of the run.` };
+  }
   if (status.exit !== undefined) {
     const how = status.exit === 0 ? '' : `Its exit status was ${status.exit}.`;
     const saved = hasRun && status.out !== undefined ? `The recording is in ${status.out}.` : '';
