@@ -21,7 +21,7 @@ export interface PageServer {
 }
 
 /** A page that has asked within this time is taken to be open, and has as long again to ask for the end. */
-const patienceMs = 3000;
+const patienceMs = 5000;
 
 /** @throws {PortError} */
 export async function servePage(port: number, source: PageSource): Promise<PageServer> {

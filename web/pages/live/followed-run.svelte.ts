@@ -11,7 +11,8 @@ export interface Snapshot extends LiveReading {
 
 /** The least rest between two redraws. A slow machine rests as long as the redraw took, so that the program gets its share. */
 const restMs = 400;
-const restWhileGoneMs = 2000;
+/** `watch` waits for a page at its end only if that page has asked lately. */
+const longestRestMs = 1500;
 /** A `watch` that has been suspended accepts a request and never answers it. The page mustn't claim to be live meanwhile. */
 const answerWithinMs = 10_000;
 
@@ -76,7 +77,8 @@ export class FollowedRun {
       const beganMs = performance.now();
       if (!document.hidden) await this.#refresh(signal);
       await new Promise<void>((resolve) => {
-        const waitMs = this.isGone ? restWhileGoneMs : Math.max(restMs, performance.now() - beganMs);
+        const tookMs = performance.now() - beganMs;
+        const waitMs = this.isGone ? longestRestMs : Math.min(longestRestMs, Math.max(restMs, tookMs));
         const timer = document.hidden ? undefined : setTimeout(resolve, waitMs);
         this.#wake = () => {
           clearTimeout(timer);
