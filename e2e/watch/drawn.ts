@@ -40,9 +40,9 @@ export function drawnOf(trace: Trace, nameOf: NameOf): Drawn[] {
         ...tries.map((made) =>
           period('try', `${name} try ${made.attempt} ${made.outcome ? outcomes[made.outcome] : 'unknown'}`, made),
         ),
-        ...breakers
-          .flatMap(({ states }) => states.filter(({ fromMs, toMs }) => fromMs < toMs))
-          .map((each) => period('breaker', `${name} ${each.state}`, each)),
+        ...breakers.flatMap(({ states }) =>
+          breakerStates(states.map((each) => period('breaker', `${name} ${each.state}`, each))),
+        ),
         ...freezes.map((freeze) => period('freeze', name, freeze)),
         ...absences.filter(({ how }) => how === 'killed').map(({ fromMs }) => instant('death', name, fromMs)),
       ];
@@ -68,7 +68,8 @@ export function drawnInLanes({ lanes, bands }: Timeline, trace: Trace, nameOf: N
         return period('holder', nameOf(who === stranger ? undefined : who), span);
       });
     const name = nameOf(participantOf(id));
-    if (id.includes('/breaker')) return spans.map((span) => period('breaker', `${name} ${span.says}`, span));
+    if (id.includes('/breaker'))
+      return breakerStates(spans.map((span) => period('breaker', `${name} ${span.says}`, span)));
     if (!contenders.some((process) => process.name === id)) return [];
     const held = spans.filter(({ tone }) => tone === 'holds');
     return [
@@ -90,6 +91,17 @@ function joined(spans: readonly Span[], continues: (span: Span) => boolean = () 
     if (last?.toMs === span.fromMs && continues(span) && (span.look !== 'ghost' || last.says === span.says))
       last.toMs = span.toMs;
     else whole.push({ ...span });
+  }
+  return whole;
+}
+
+/** After a restart, a breaker is found closed and then declared closed, which is one state. */
+function breakerStates(periods: readonly Drawn[]): Drawn[] {
+  const whole: Drawn[] = [];
+  for (const period of periods) {
+    const last = whole.at(-1);
+    if (last?.what === period.what && last.toMs === period.fromMs) last.toMs = period.toMs!;
+    else whole.push(period);
   }
   return whole;
 }
