@@ -236,7 +236,7 @@ describe('of several locks', () => {
 
   test('the shown one changes only for a clearly busier one', () => {
     const merger = new Merger();
-    const shown = [...'ababbbbb'].map((name, at) => {
+    const shown = 'ababbbbb'.split('').map((name, at) => {
       merger.add('1', { at, kind: 'machine', id: at, machine: 'lock', input: { path: `/${name}` } });
       merger.add('1', {
         at,
