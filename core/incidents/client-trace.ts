@@ -210,13 +210,7 @@ export interface ClientTrace extends CertaintyLog {
 }
 
 export function clientTraceReader(name: string) {
-  const trace: ClientTrace = {
-    name,
-    sessions: new Set(),
-    sureUntilMs: new Map(),
-    ephemerals: [],
-    gone: new Map(),
-  };
+  const trace: ClientTrace = { name, sessions: new Set(), sureUntilMs: new Map(), ephemerals: [], gone: new Map() };
   const { sureUntilMs, ephemerals, gone } = trace;
   /** By the address of the machine that owns it. */
   const byActor = new Map<string, Ephemeral>();

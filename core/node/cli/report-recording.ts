@@ -12,7 +12,12 @@ import { claimLine } from './report.ts';
 export function reportRecording(trace: Trace, json: boolean | undefined): number {
   const facts = recordingOf(trace);
   const judged = claimsOfRecording(facts);
-  const claims = judged.map(({ id, statement, verdict }) => ({ id, statement, verdict: verdict.status, why: wordsOf(verdict) }));
+  const claims = judged.map(({ id, statement, verdict }) => ({
+    id,
+    statement,
+    verdict: verdict.status,
+    why: wordsOf(verdict),
+  }));
   const processes = facts.processes.map(({ name }) => name);
   const notes = limitsOf(trace, facts);
   if (json) {
@@ -34,8 +39,11 @@ export function reportRecording(trace: Trace, json: boolean | undefined): number
 function limitsOf({ header }: Trace, { lock, isObserved, znodes }: RecordingFacts): string[] {
   const others = (header.recording?.locks ?? []).map(({ path }) => path).filter((path) => path !== lock?.path);
   return [
-    lock && !isObserved && 'The server wasn’t observed, so only beliefs are judged. To observe it, record with watch --on HOST.',
-    znodes.some(({ who }) => who === undefined) && 'Clients that weren’t recorded also stood in the line, and their beliefs aren’t judged.',
+    lock &&
+      !isObserved &&
+      'The server wasn’t observed, so only beliefs are judged. To observe it, record with watch --on HOST.',
+    znodes.some(({ who }) => who === undefined) &&
+      'Clients that weren’t recorded also stood in the line, and their beliefs aren’t judged.',
     others.length > 0 && `The programs also used ${formatFirst(others, 3)}, which this verdict doesn’t cover.`,
   ].filter((note) => typeof note === 'string');
 }

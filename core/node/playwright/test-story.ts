@@ -108,7 +108,9 @@ function locksAt(held: readonly LockHolding[], atMs: number): string[] | undefin
 
 /** Whether its holder has sent a request with that lock, or without any. */
 function isUsed({ who, lock }: LockHolding, facts: ReadonlyMap<string, RequestFacts>): boolean {
-  return [...facts.values()].some(({ sender, locks }) => sender === who && (locks?.length === 0 || locks?.includes(lock)));
+  return [...facts.values()].some(
+    ({ sender, locks }) => sender === who && (locks?.length === 0 || locks?.includes(lock)),
+  );
 }
 
 /**

@@ -46,7 +46,7 @@ function around(sequence: Sequence, wanted: readonly number[]): Sequence {
 }
 
 /** @returns at most `count` rows, most of them before the `wanted` one. */
-export function cropped(sequence: Sequence, wanted: number, count: number): Sequence {
+function cropped(sequence: Sequence, wanted: number, count: number): Sequence {
   const { rows, periods, loops, alternatives, omitted = '' } = sequence;
   if (rows.length <= count) return sequence;
   const start = Math.max(0, Math.min(wanted - count * 0.75, rows.length - count));
