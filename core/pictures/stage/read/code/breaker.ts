@@ -10,7 +10,7 @@ import { formatDuration } from '../../../../text/duration.ts';
 import { numberOf } from '../../../../trace/fields.ts';
 import { callText } from './calls.ts';
 import { addressOf, emits, inputOf } from '../actors.ts';
-import { blameAt, type Line, type Lines, ownSteps, type Program, seconds, states, valuesIn } from './listing.ts';
+import { blameAt, type ListingLine, type Lines, ownSteps, type Program, seconds, states, valuesIn } from './listing.ts';
 import { isFailure } from './policies.ts';
 
 const passing = states('breaker', 'closed disabled observing');
@@ -22,7 +22,11 @@ const isCalling = (step: Step) => emits(step, 'call') || (step.from !== step.to 
 
 export function breakerCode(program: Program): Lines {
   const { rules } = inputOf(program.own, 'breaker') as { rules: BreakerRules };
-  const call: Line = { text: callText(program, 'breaker').map((text) => `ok = ${text}`), at: passing, when: isCalling };
+  const call: ListingLine = {
+    text: callText(program, 'breaker').map((text) => `ok = ${text}`),
+    at: passing,
+    when: isCalling,
+  };
   const calling = isPlain(rules) && callingLines(rules, call);
   const counting = countLines(program, rules) ?? rateLines(rules);
   return [
@@ -43,13 +47,13 @@ function isPlain({ trips, evaluated, open, halfOpen: { extras, deadlineMs }, win
 const opening = ({ open }: BreakerRules) => `open_for(${seconds(open.firstMs)})`;
 
 /** @returns the call, with what becomes of it unless the breaker is closed. */
-function callingLines(rules: BreakerRules, call: Line): Lines | undefined {
+function callingLines(rules: BreakerRules, call: ListingLine): Lines | undefined {
   const { permits, reopens, closes } = rules.halfOpen;
   const failures = numberOf(reopens[0], 'calls');
   const isCount = rules.window.kind !== 'time';
   const closing = isCount ? 'close(); failures = 0' : 'close()';
   const trial = (...texts: string[]) =>
-    texts.map((text, index): Line => ({ text, topic: 'half-open', ...(index === 0 && { at: halfOpen }) }));
+    texts.map((text, index): ListingLine => ({ text, topic: 'half-open', ...(index === 0 && { at: halfOpen }) }));
   if (rules.stale === 'dropped' && permits && failures && 'completed' in closes)
     return [
       ...trial(
@@ -104,7 +108,7 @@ function rateLines(rules: BreakerRules): Lines | undefined {
 }
 
 /** A breaker with more rules than a listing can spell out is shown as its caller sees it. */
-function libraryLines(program: Program, rules: BreakerRules, call: Line): Lines {
+function libraryLines(program: Program, rules: BreakerRules, call: ListingLine): Lines {
   const { firstMs, factor, maxMs, jitter } = rules.open;
   const growth = factor > 1 && maxMs > firstMs ? ', then longer' : '';
   const inARow = rules.window.kind === 'consecutive' ? ' in a row' : '';
@@ -132,7 +136,7 @@ function conditionOf(trip: Threshold): string {
   return `${trip.of === 'slow' ? 'slow' : 'fail'}_rate ${trip.exceeded === 'at' ? '>=' : '>'} ${share}`;
 }
 
-function countedFailures(program: Program, { trips }: BreakerRules): Pick<Line, 'values'> {
+function countedFailures(program: Program, { trips }: BreakerRules): Pick<ListingLine, 'values'> {
   const limit = numberOf(
     trips.find(({ of }) => of === 'failures'),
     'calls',
@@ -141,7 +145,7 @@ function countedFailures(program: Program, { trips }: BreakerRules): Pick<Line, 
   return limit === undefined ? {} : { values: valuesIn(program, 'breaker', countIn) };
 }
 
-function countingFlaw(program: Program, { window }: BreakerRules): Pick<Line, 'flaw'> {
+function countingFlaw(program: Program, { window }: BreakerRules): Pick<ListingLine, 'flaw'> {
   if (window.kind !== 'cumulative') return {};
   return { flaw: () => blameAt(needlessOpening(program), flawNotes.cumulativeCount) };
 }

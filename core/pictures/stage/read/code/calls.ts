@@ -24,7 +24,7 @@ import {
   blameAt,
   indented,
   isLimit,
-  type Line,
+  type ListingLine,
   type Lines,
   ownSteps,
   type Program,
@@ -88,7 +88,7 @@ function javascriptCallerLoop({ retryMs, jitterCapMs, tries }: CallerInput): Lin
 }
 
 /** A limiter lets a caller pass, and the service has no room for it. */
-function limiterLine(program: Program): Line {
+function limiterLine(program: Program): ListingLine {
   const quota = fieldOf(program.actors['limiter']?.input, 'quota') as Quota | undefined;
   const rate = quota && rateOf(quota);
   return {
@@ -98,7 +98,7 @@ function limiterLine(program: Program): Line {
   };
 }
 
-function localSemaphoreLine(program: Program): Line | undefined {
+function localSemaphoreLine(program: Program): ListingLine | undefined {
   const permits = numberOf(inputOf(program.own, 'localSemaphore'), 'permits');
   if (permits === undefined) return undefined;
   return {
@@ -184,7 +184,7 @@ function outerTimeoutMs(program: Program, machine: string): number {
   return (wraps ? numberOf(layers[0]!.input, 'totalMs') : undefined) ?? Infinity;
 }
 
-function loopLine(program: Program, machine: string, totalCalls: number): Line {
+function loopLine(program: Program, machine: string, totalCalls: number): ListingLine {
   const attemptIn = ({ effects }: Step) =>
     numberOf(
       effects.find(({ type }) => type === 'call'),
@@ -311,7 +311,7 @@ export function retryCode(program: Program): Lines {
 }
 
 /** What a request adds to a retry's budget, if the budget counts requests. */
-function earningLine(program: Program): Line | false {
+function earningLine(program: Program): ListingLine | false {
   if (!hasBudget(program, 'retry')) return false;
   const { layers } = pathFrom(program, addressOf(program.own, 'retry')!);
   const { perRequest, perRetry } = (layers[1]!.input as RetryBudgetInput).budget;
@@ -383,7 +383,7 @@ export function kazooRetryCode(program: Program): Lines {
 }
 
 /** kazoo's blocking calls take no timeout, so a call that has one is started on a line of its own. */
-function kazooCall(program: Program, machine: string): { start: Line | false; wait: string[] } {
+function kazooCall(program: Program, machine: string): { start: ListingLine | false; wait: string[] } {
   const { op, path, timeoutMs } = requestOf(pathFrom(program, addressOf(program.own, machine)!).layers);
   if (op === undefined) return { start: false, wait: callText(program, machine) };
   const wordings = (name: string) => [`zk.${name}("${path}")`, `zk.${name}(path)`];
@@ -393,7 +393,7 @@ function kazooCall(program: Program, machine: string): { start: Line | false; wa
 }
 
 /** Blames a blocking call that outlasts its retry's deadline. @param start the line that starts a call with a timeout. */
-function missingTimeout(program: Program, start: Line | false): NonNullable<Line['flaw']> {
+function missingTimeout(program: Program, start: ListingLine | false): NonNullable<ListingLine['flaw']> {
   const { deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
   return () => (start ? undefined : blameAt(missedDeadline(program, deadlineMs), 'no timeout'));
 }
@@ -446,7 +446,7 @@ function poolWorkerCode(program: Program): Lines {
   ];
 }
 
-function backOffLine({ own }: Program): Line {
+function backOffLine({ own }: Program): ListingLine {
   const { backOffMs, jitters } = inputOf(own, 'poller') as PollerInput;
   const time = jitters ? `uniform(${seconds(0.5 * backOffMs)}, ${seconds(1.5 * backOffMs)})` : seconds(backOffMs);
   return { text: `  except Exception: sleep(${time})`, at: states('poller', 'drawing backingOff') };

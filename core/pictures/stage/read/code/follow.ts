@@ -9,12 +9,12 @@ import type { Feed, Stream } from '../../../../trace/feed.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { RecordOf } from '../../../../trace/record.ts';
 import { merged, picked } from '../open-tracks.ts';
-import type { Line, Program } from './listing.ts';
+import type { ListingLine, Program } from './listing.ts';
 
 export interface ProgramCode {
   /** The machine that it is about. Another machine's line takes precedence, since that machine works for this one. */
   main: string;
-  lines: readonly Line[];
+  lines: readonly ListingLine[];
 }
 
 /** Where a program is after a record. */
@@ -75,7 +75,7 @@ function requeue(active: Cursor[], before: Cursor | undefined, cursor: Cursor): 
 }
 
 /** @returns the steps of the machines that the lines name, and the faults that stop the program, in order. */
-function recordsOf(feed: Feed, { own }: Program, lines: readonly Line[]): Stream<Step | RecordOf<'fault'>> {
+function recordsOf(feed: Feed, { own }: Program, lines: readonly ListingLine[]): Stream<Step | RecordOf<'fault'>> {
   const named = new Set(lines.flatMap(({ at = [] }) => at.map((pattern) => pattern.split(':')[0])));
   const addresses = Object.keys(own).filter((address) => named.has(own[address]!.machine.id));
   const readsSteps = lines.some(({ when }) => when !== undefined);
@@ -90,7 +90,7 @@ function recordsOf(feed: Feed, { own }: Program, lines: readonly Line[]): Stream
 }
 
 /** @returns a function that lists the lines that name a machine's state. */
-function lineFinder(lines: readonly Line[]): (machine: string) => (state: string) => number[] {
+function lineFinder(lines: readonly ListingLine[]): (machine: string) => (state: string) => number[] {
   const naming = (path: string) =>
     [...lines.keys()].filter((line) => lines[line]!.at?.some((own) => isInState(path, own)));
   return memoizeByKey((machine: string) =>
@@ -98,7 +98,7 @@ function lineFinder(lines: readonly Line[]): (machine: string) => (state: string
   );
 }
 
-function advance(last: Cursor | undefined, step: Step, lines: readonly Line[], candidates: number[]): Cursor {
+function advance(last: Cursor | undefined, step: Step, lines: readonly ListingLine[], candidates: number[]): Cursor {
   // A restarted machine remembers nothing.
   const before = step.from === null ? undefined : last;
   const { moves = 0, timers = new Map<string, Interval>() } = before ?? {};

@@ -26,11 +26,11 @@ export interface Program extends Pick<Run, 'language'> {
   nounOf: (address: string) => string;
 }
 
-export interface Line {
+export interface ListingLine {
   /** With several wordings, the first that fits the card is used. */
   text: string | readonly string[];
   /** Replaces `text` in a JavaScript program, where `false` leaves the line out. */
-  js?: Line['text'] | false;
+  js?: ListingLine['text'] | false;
   /** What a story's `fold` setting calls it. Readers see this name on the fold. */
   topic?: string;
   /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
@@ -64,7 +64,7 @@ export interface Blame {
 }
 
 /** A line that only some inputs have is `false` for the others. */
-export type Lines = readonly (Line | false)[];
+export type Lines = readonly (ListingLine | false)[];
 
 /** @returns the steps of the program's first actor that runs this machine. */
 export function ownSteps({ own, trace }: Program, machine: string): readonly Step[] {
@@ -80,7 +80,7 @@ export function states(machine: string, names: string): string[] {
 
 /** @returns the lines as the body of a block. */
 export function indented(lines: Lines): Lines {
-  const indent = (text: Line['text']) => [text].flat().map((wording) => `  ${wording}`);
+  const indent = (text: ListingLine['text']) => [text].flat().map((wording) => `  ${wording}`);
   return lines.map((line) => line && { ...line, text: indent(line.text), ...(line.js && { js: indent(line.js) }) });
 }
 

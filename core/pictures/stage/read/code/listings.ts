@@ -14,7 +14,7 @@ import {
 } from './calls.ts';
 import type { ProgramCode } from './follow.ts';
 import { addressOf, inputOf } from '../actors.ts';
-import type { Line, Lines, Program } from './listing.ts';
+import type { ListingLine, Lines, Program } from './listing.ts';
 import { checkingHolderCode, electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { relayCode } from './own-code.ts';
 import { cacheCode } from './cache.ts';
@@ -105,8 +105,11 @@ export function describe({ own, trace }: Program, words: Words): ProgramCode {
     const { word } = wordsFor(words, address, state);
     statesByWord.set(word, [...(statesByWord.get(word) ?? []), `${main}:${state.split(' + ')[0]}`]);
   }
-  const lines = [...statesByWord].map(([word, at]): Line => ({ text: `# ${word}`, at }));
+  const lines = [...statesByWord].map(([word, at]): ListingLine => ({ text: `# ${word}`, at }));
   if (lines.length <= maxComments) return { main, lines };
-  const rest: Line = { text: '# does something else', at: lines.slice(maxComments - 1).flatMap(({ at = [] }) => at) };
+  const rest: ListingLine = {
+    text: '# does something else',
+    at: lines.slice(maxComments - 1).flatMap(({ at = [] }) => at),
+  };
   return { main, lines: [...lines.slice(0, maxComments - 1), rest] };
 }

@@ -15,7 +15,16 @@ import type { ListedStep, StepListInput } from '../../../../machines/lock/step-l
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import { hasImpatientWaiter, javascriptLockCode, leavingCode } from './javascript-locks.ts';
 import { addressOf, inputOf } from '../actors.ts';
-import { identifier, indented, type Line, type Lines, ownSteps, type Program, seconds, states } from './listing.ts';
+import {
+  identifier,
+  indented,
+  type ListingLine,
+  type Lines,
+  ownSteps,
+  type Program,
+  seconds,
+  states,
+} from './listing.ts';
 import {
   abandonedZnode,
   countsFromAnswer,
@@ -215,7 +224,7 @@ function countdownText({ countsFrom, termMs, drift = 0.01 }: LeaseInput): string
 function stopLine(
   program: Program,
   { stopsOn, holdWithinMs, yields, resource, writes = 1 }: LockHolderInput,
-): Line | false {
+): ListingLine | false {
   const lease = inputOf(program.own, 'lease') as LeaseInput | undefined;
   const at = ['lockHolder:stopped'];
   // With a single piece of work, the time limit is shown on the line that it interrupts.
@@ -265,7 +274,7 @@ function stepLines(program: Program, steps: readonly ListedStep[], index: number
   const isLoop = (at: number) => steps[at]?.does === 'work' && writesOfStep(steps[at + 1]) > 1;
   const isHere = (at: number) =>
     at === index || (at === index - 1 && isUpdate(at)) || (at === index + 1 && isLoop(index));
-  const line = (text: Line['text'], names: string): Line => ({
+  const line = (text: ListingLine['text'], names: string): ListingLine => ({
     text,
     at: states('errand', names),
     when: (own, moves, recorded) => {
@@ -330,7 +339,11 @@ function withReleases(steps: readonly ListedStep[]): ListedStep[] {
   return [...steps, ...held.map((lock): ListedStep => ({ does: 'letGo', lock }))];
 }
 
-function homemadeLines(program: Program, { watches, assumesTurn, pollMs }: HomemadeLockInput, create: Line): Lines {
+function homemadeLines(
+  program: Program,
+  { watches, assumesTurn, pollMs }: HomemadeLockInput,
+  create: ListingLine,
+): Lines {
   const polls = pollMs !== undefined;
   const watchesPredecessor = watches === 'predecessor' && !polls;
   const looksOnce = assumesTurn === true && !polls;
@@ -406,7 +419,7 @@ export function scheduledJobCode(program: Program): Lines {
     tries: "const lock = await tryLock('/billing');",
     leads: 'if (!isLeader) return;',
   };
-  const noting: Line = { text: 'await zk.create(note);', at: ['scheduledJob:noting'] };
+  const noting: ListingLine = { text: 'await zk.create(note);', at: ['scheduledJob:noting'] };
   const job: Lines = [
     note?.when === 'before' && noting,
     { text: 'for (const c of customers)' },

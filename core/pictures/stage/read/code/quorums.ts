@@ -4,13 +4,13 @@ import { isSuccess } from '../../../../analysis/facts/calls.ts';
 import type { Step } from '../../../../analysis/facts/steps.ts';
 import { numberOf } from '../../../../trace/fields.ts';
 import { emits, inputOf } from '../actors.ts';
-import { blameAt, type Line, type Lines, ownSteps, type Program, states } from './listing.ts';
+import { blameAt, type ListingLine, type Lines, ownSteps, type Program, states } from './listing.ts';
 
 const write = 'oks, noes = write(servers, value)';
 const succeeds = ({ effects }: Step) => effects.some((effect) => effect.type === 'settled' && isSuccess(effect));
 const fails = (step: Step) => emits(step, 'settled') && !succeeds(step);
 
-function countLine({ own }: Program, machine: string): Line {
+function countLine({ own }: Program, machine: string): ListingLine {
   return { text: `if len(oks) >= ${numberOf(inputOf(own, machine), 'quorum')}:` };
 }
 

@@ -26,7 +26,7 @@ import {
   blameAt,
   identifier,
   indented,
-  type Line,
+  type ListingLine,
   type Lines,
   type LineValues,
   ownSteps,
@@ -174,7 +174,7 @@ export function readerCode(program: Program): Lines {
   const waitsElsewhere = care === 'waits' || care === 'readsUntilTold';
   const blame = (wasStale: boolean, note: string) => () => blameAt(outdatedAct(program, path, wasStale), note);
   const reading = [`${name} = read("${path}")`, `${name} = read(path)`];
-  const read: Line = {
+  const read: ListingLine = {
     text: reading,
     at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
     // Its own mark would make what it has read look stale.
@@ -351,7 +351,7 @@ export function taskSeekerCode(program: Program): Lines {
   const triesAll = whenIdle === 'sleeps' && !skipsClaimed;
   const idlingFlaws = { sleeps: 'polls again, forever', watches: 'wakes all of them', linesUp: undefined };
   const idlingFlaw = triesAll ? undefined : idlingFlaws[whenIdle];
-  const blamed = (note: string): Pick<Line, 'flaw'> => ({
+  const blamed = (note: string): Pick<ListingLine, 'flaw'> => ({
     flaw: () => blameAt(neighboursFailure(program.trace), note),
   });
   return [
