@@ -75,8 +75,8 @@ export async function reportContenders(zk: ZooKeeper, reporting: Reporting): Pro
       queue.add(at, [{ at, listed: { path: chroot + (chroot && lock === '/' ? '' : lock), children } }]);
       queue.add(at, ask.present(lock, children, at));
     };
-    return zk.getChildren(lock).then(report, (error: ZooKeeperError) => {
-      if (error.name === 'NoNode') report([]);
+    return zk.getChildren(lock).then(report, (error: unknown) => {
+      if ((error as ZooKeeperError).name === 'NoNode') report([]);
       else unlessDenied(error);
     });
   }
@@ -92,8 +92,9 @@ export async function reportContenders(zk: ZooKeeper, reporting: Reporting): Pro
 }
 
 /** A znode that the observer may not read is no reason to give up on the others. */
-function unlessDenied(error: ZooKeeperError): undefined {
-  if (error.name !== 'NoAuth' && error.name !== 'NoNode') throw error;
+function unlessDenied(error: unknown): undefined {
+  const { name } = error as ZooKeeperError;
+  if (name !== 'NoAuth' && name !== 'NoNode') throw error;
 }
 
 /** All that the observer asks about znodes. Neither `exists` nor `getChildren` returns any data. */
