@@ -1,4 +1,4 @@
-import type { AnyActorScope, AnyEventObject, AnyMachineSnapshot, AnyStateMachine } from 'xstate';
+import type { AnyActorScope, AnyEventObject, AnyMachineSnapshot, AnyStateMachine, StateValue } from 'xstate';
 import { statePath } from '../../kernel/configuration.ts';
 import { joinEvent } from '../../kernel/kernel.ts';
 import { timerName } from '../../kernel/xstate.ts';
@@ -62,8 +62,8 @@ export class ActorRecording {
     this.#machine?.step({
       atMs: 0,
       event,
-      from: before ? statePath(before.value) : null,
-      to: statePath(after.value),
+      from: before ? statePath(before.value as StateValue) : null,
+      to: statePath(after.value as StateValue),
       effects,
       ...(delays.size > 0 && { set: Object.fromEntries(delays) }),
       cancelled: [...cancelled].filter((timer) => !delays.has(timer)),

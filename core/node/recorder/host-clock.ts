@@ -5,7 +5,7 @@ function unfaked<Original>(found: Original, name: string): Original {
   return (found as { clock?: Record<string, Original> } | undefined)?.clock?.[`_${name}`] ?? found;
 }
 
-const hrtime = unfaked(globalThis.process?.hrtime, 'hrtime');
+const hrtime = unfaked((globalThis as { process?: NodeJS.Process }).process?.hrtime, 'hrtime')!;
 const repeat = unfaked(globalThis.setInterval, 'setInterval');
 const stopRepeating = unfaked(globalThis.clearInterval, 'clearInterval');
 

@@ -29,7 +29,7 @@ async function service() {
     response.writeHead(ports.length === 1 ? 503 : 200, 'PLANTED', { 'x-planted': 'PLANTED' }).end('PLANTED');
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   return { ports, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/PLANTED?key=PLANTED` };
 }
 

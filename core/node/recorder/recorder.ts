@@ -110,7 +110,7 @@ export function threadRecorder(): Recorder {
 }
 
 function startedByEnvironment(): { readonly active: Recorder | undefined } {
-  const folder = globalThis.process?.env?.['ZOOTROPE_RECORD'];
+  const folder = (globalThis as { process?: Partial<NodeJS.Process> }).process?.env?.['ZOOTROPE_RECORD'];
   if (folder && !sharedRecording.created) threadRecorder().add(new StepFiles(folder));
   return sharedRecording as { active: Recorder | undefined };
 }

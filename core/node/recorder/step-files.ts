@@ -179,7 +179,8 @@ export class StepFiles implements LineOutput {
   }
 
   #flags(): number {
-    const { O_WRONLY, O_CREAT, O_NONBLOCK = 0 } = this.#fs.constants;
+    // Windows has no O_NONBLOCK, and `|` takes undefined for 0.
+    const { O_WRONLY, O_CREAT, O_NONBLOCK } = this.#fs.constants;
     return O_WRONLY | O_CREAT | O_NONBLOCK;
   }
 }

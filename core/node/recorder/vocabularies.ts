@@ -52,7 +52,7 @@ export function ownVocabulary(paths: ListedPaths | undefined): Vocabulary {
 export function actorVocabulary(paths: ListedPaths | undefined, ownName: unknown, ownAddress: string): Vocabulary {
   const aliases = new Map<string, string>();
   let count = 0;
-  const aliasOf = (name: string, prefix: string) => remember(aliases, name, aliases.get(name) ?? prefix + ++count);
+  const aliasOf = (name: string, prefix: string) => remember(aliases, name, aliases.get(name) ?? `${prefix}${++count}`);
   return {
     ...ownVocabulary(paths),
     call(name) {
