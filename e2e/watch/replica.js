@@ -75,22 +75,22 @@ function wrappedFunction(job) {
 
 function lockedActor(withLock, path) {
   const { work, calling } = jobOf(path);
-  let isHeld = false;
+  let ending = 'givesUp';
   const holds = () => {
-    if (!isHeld) note('believes', { job: path });
-    isHeld = true;
+    if (ending === 'givesUp') note('believes', { job: path });
+    ending = 'stops';
   };
   const guarded = withBreaker((args) => (holds(), work(args)), breakerOptions);
   guarded.breaker.subscribe(({ to }) => note('breaker', { job: path, state: to }));
   const retried = withRetry(guarded, retryOptions);
   return async (session) => {
-    isHeld = false;
+    ending = 'givesUp';
     const actor = createActor(withLock(session, path, retried));
     actor.subscribe({ next: ({ context }) => context?.progress.lock.state === 'held' && holds(), error() {} });
     try {
       await calling(() => toPromise(actor.start()));
     } finally {
-      note(isHeld ? 'stops' : 'givesUp', { job: path });
+      note(ending, { job: path });
     }
   };
 }
@@ -146,14 +146,15 @@ const styles = {
           belief?.abort();
           belief = undefined;
         };
-        lock.on('held', async () => {
+        const work = async () => {
           note('believes', { job });
           const own = (belief = new AbortController());
           await call(own.signal).catch(() => {});
           if (belief !== own) return;
           stop();
           lock.send({ type: 'release' });
-        });
+        };
+        lock.on('held', () => void work());
         for (const type of ['doubted', 'lost']) lock.on(type, stop);
         for (const type of ['lost', 'released', 'failed']) lock.on(type, resolve);
         lock.send({ type: 'acquire' });
