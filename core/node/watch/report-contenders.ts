@@ -70,9 +70,10 @@ export async function reportContenders(zk: ZooKeeper, reporting: Reporting): Pro
 
   /** A single `then` keeps the answer in its place among the notifications. */
   function listAgain(lock: string): Promise<void> {
+    const askedAt = hostNowMs();
     const report = (children: string[]): void => {
       const at = hostNowMs();
-      queue.add(at, [{ at, listed: { path: chroot + (chroot && lock === '/' ? '' : lock), children } }]);
+      queue.add(at, [{ at, listed: { path: chroot + (chroot && lock === '/' ? '' : lock), children, askedAt } }]);
       queue.add(at, ask.present(lock, children, at));
     };
     return zk.getChildren(lock).then(report, (error: unknown) => {

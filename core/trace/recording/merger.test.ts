@@ -99,7 +99,7 @@ describe('a znode that goes', () => {
     const { scene } = holding();
     scene.observe({ observer: 'lost' });
     scene.wait(6000);
-    scene.observe({ listed: { path: '/lock', children: [] } });
+    scene.observe({ listed: { path: '/lock', children: [], askedAt: scene.nowMs } });
     scene.observe({ observer: 'watching' });
     expect(deletionsIn(scene.trace())).toEqual(['unknown']);
     expect(faultsIn(scene.trace())).toEqual(['gap server unobserved 6 s']);
@@ -107,6 +107,21 @@ describe('a znode that goes', () => {
 });
 
 describe('the line', () => {
+  test('keeps a contender that joined while the observer waited for a listing', () => {
+    const { scene, ana, turn } = holding();
+    const bo = scene.start('bo');
+    const session = bo.connect();
+    scene.observe({ observer: 'lost' });
+    scene.wait(500);
+    const askedAt = scene.nowMs;
+    bo.enter(session, '/lock', 50);
+    scene.observe({ listed: { path: '/lock', children: [turn.znode.slice('/lock/'.length)], askedAt } });
+    scene.observe({ observer: 'watching' });
+    scene.wait(500);
+    ana.beat();
+    expect(deletionsIn(scene.trace())).toEqual([]);
+  });
+
   test('changes before a client acts on the change, however late the observer hears of it', () => {
     const { scene, ana, turn } = holding();
     const bo = scene.start('bo');

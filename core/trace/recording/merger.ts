@@ -85,8 +85,8 @@ export class Merger {
     const { at } = observation;
     if ('observer' in observation) return this.#histories.observer[observation.observer](at);
     if ('listed' in observation) {
-      const { path, children } = observation.listed;
-      return this.#locks.get(path)?.contenders.listed(children, { fromMs: at, toMs: at }, true);
+      const { path, children, askedAt } = observation.listed;
+      return this.#locks.get(path)?.contenders.listed(children, { fromMs: askedAt, toMs: at }, true);
     }
     const { path } = observation.znode;
     if (sequenceOf(path) >= 0) this.#locks.use(parentOf(path), at).contenders.observe(observation);

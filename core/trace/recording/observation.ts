@@ -23,7 +23,8 @@ export interface ZnodeObservation extends Timed {
 
 /** All the children that a znode has, by name. Any other child has gone, even if the observer missed that. */
 interface ListingObservation extends Timed {
-  listed: { path: string; children: readonly string[] };
+  /** A znode that was created after `askedAt` may be missing from it. */
+  listed: { path: string; children: readonly string[]; askedAt: number };
 }
 
 export type Observation = ObserverStatus | ZnodeObservation | ListingObservation;
