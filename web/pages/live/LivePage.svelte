@@ -9,6 +9,7 @@
   import { download } from '../../views/share/download.ts';
   import Tabs from '../../views/Tabs.svelte';
   import '../explore/layout.css';
+  import Headline from '../trace/Headline.svelte';
   import Results from '../trace/Results.svelte';
   import ExampleControls from './ExampleControls.svelte';
   import { FollowedRun } from './followed-run.svelte.ts';
@@ -98,7 +99,7 @@
       {#key status.runId}<ExampleControls onpress={resume} />{/key}
     {/if}
     {#if run}
-      <h1><span class="harm">{run.headline[0]}</span>{run.headline[1]}</h1>
+      <h1><Headline parts={run.headline} /></h1>
     {:else if status || isGone}
       <NothingRecorded state={words.state} />
     {/if}

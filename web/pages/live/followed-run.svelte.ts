@@ -9,7 +9,7 @@ export interface Snapshot extends LiveReading {
   wanted: string | null;
 }
 
-/** The least rest between two redraws. A slow machine rests as long as the redraw took, so that the program gets its share. */
+/** The least rest between two redraws. A slow machine rests three times as long as the redraw took, so that the program gets its share. */
 const restMs = 400;
 /** `watch` waits for a page at its end only if that page has asked lately. */
 const longestRestMs = 1500;
@@ -78,7 +78,7 @@ export class FollowedRun {
       if (!document.hidden) await this.#refresh(signal);
       await new Promise<void>((resolve) => {
         const tookMs = performance.now() - beganMs;
-        const waitMs = this.isGone ? longestRestMs : Math.min(longestRestMs, Math.max(restMs, tookMs));
+        const waitMs = this.isGone ? longestRestMs : Math.min(longestRestMs, Math.max(restMs, 3 * tookMs));
         const timer = document.hidden ? undefined : setTimeout(resolve, waitMs);
         this.#wake = () => {
           clearTimeout(timer);

@@ -1,7 +1,8 @@
 import { debuggedRecording } from '../../../core/embedding/fence/recorded-run.ts';
+import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
+import { readHeader } from '../../../core/trace/ndjson.ts';
 import { onJob } from '../../worker.ts';
 import type { ShownRun } from '../trace/opened-trace.ts';
-import { readTraceFile } from '../trace/read-trace-file.ts';
 
 export interface LiveJob {
   file: Blob;
@@ -20,8 +21,14 @@ export interface LiveReading {
   processes: { name: string; pid: number | undefined }[];
 }
 
+/** `watch` has just written these records, and checking them against the schema would take as long as making their pictures. */
+function parseTrace(text: string): Trace {
+  const [header = '', ...lines] = text.trimEnd().split('\n');
+  return { header: readHeader(header), records: lines.map((line) => JSON.parse(line) as TraceRecord) };
+}
+
 onJob<LiveJob, LiveReading>(async ({ file, isLive }): Promise<LiveReading> => {
-  const trace = await readTraceFile(file);
+  const trace = parseTrace(await file.text());
   const { cast = {}, recording } = trace.header;
   const run = Object.keys(cast).length > 0 ? debuggedRecording(trace, { isLive }) : undefined;
   const processes = Object.entries(recording?.pids ?? {})
