@@ -75,8 +75,9 @@ function oneHolder(facts: RecordingFacts): Verdict {
     says: `No recorded process had to wait for another at ${lock!.path}, so nothing was at risk.`,
     advice: 'Record several processes that want the lock at the same time.',
   };
+  const seen = `${lock!.path} was taken ${timesOf(held)}, with no overlap.`;
   const gaps = [...missing(facts.gaps, 'lock', 'all'), ...(isContested ? [] : [uncontested])];
-  return holdsUnless(gaps, `${lock!.path} was taken ${timesOf(held)}, with no overlap.`, untroubled(facts, held));
+  return holdsUnless(withKeptPart(gaps, seen), seen, untroubled(facts, held));
 }
 
 /** @returns the times at which a lock has a place in the line. A dead process keeps its place until its session expires. */
@@ -105,7 +106,9 @@ function trueBeliefs(facts: RecordingFacts): Verdict {
       says: 'The observer didn’t see the znode of every holder.',
       advice: 'Check that --on names the ensemble that the program uses.',
     });
-  return holdsUnless(gaps, 'Every holder had its znode on the server.', untroubled(facts, held));
+  const isComplete = held.every(({ znode }) => seen.has(znode ?? ''));
+  const told = isComplete ? withKeptPart(gaps, 'every holder had its znode on the server.') : gaps;
+  return holdsUnless(told, 'Every holder had its znode on the server.', untroubled(facts, held));
 }
 
 function callsSucceed({ processes, gaps }: RecordingFacts): Verdict {
@@ -174,6 +177,14 @@ const gapReasons: Readonly<Record<GapPeriod['why'], Omit<Gap, 'code'>>> = {
     advice: 'Record again, while the server can be reached.',
   },
 };
+
+/** A long run is always trimmed. If nothing else is missing, what the rest shows is worth telling, although it isn't a pass. */
+function withKeptPart(gaps: readonly Gap[], shows: string): readonly Gap[] {
+  const [only, another] = gaps;
+  return only?.code === 'recording-trimmed' && !another
+    ? [{ ...only, says: `${only.says} In the part that was kept, ${shows}` }]
+    : gaps;
+}
 
 function missing(gaps: readonly GapPeriod[], ...parts: GapPeriod['of'][]): Gap[] {
   const reasons = new Set(gaps.filter(({ of }) => parts.includes(of)).map(({ why }) => why));

@@ -11,6 +11,7 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { callZootrope } from '../../node/fixtures/call-zootrope.ts';
 import { mermaidOf, resolveRun, staticView } from '../../node/views/index.ts';
+import { abbreviate } from '../../pictures/recording/wording.ts';
 import { markupOf } from '../../pictures/shapes/svg.ts';
 import { describeStage } from '../../pictures/stage/paint/describe.ts';
 import { instantAt } from '../../pictures/stage/track.ts';
@@ -96,6 +97,13 @@ describe('a holder that freezes', () => {
       'half-open',
       'closed',
     ]);
+  });
+
+  test('a short turn still names its holder, by the part in which the names differ', () => {
+    const { spans } = debuggedRecording(freeze).figure.lanes[0]!;
+    expect(spans.slice(1, 4).map(({ shortest }) => shortest)).toEqual(['…1', '…2', '…3']);
+    expect(abbreviate('eu-worker', ['eu-worker', 'us-worker'])).toBe('eu…');
+    expect(abbreviate('eu-a-1', ['eu-a-1', 'eu-b-1'])).toBe('eu-a-1');
   });
 
   test('the stage and the sequence diagram show the false belief', () => {
@@ -197,6 +205,19 @@ test('a history that starts 20 minutes in keeps its times, and its axis starts t
   expect(debuggedRecording(trace).figure.startMs).toBe(laterMs);
   expect(pictureOf(trace, 'timeline')).toContain('frozen for 7.6 s');
   expect(stepsOf(trace)[0]).toContain('is left out');
+});
+
+test('a lock that is trimmed sooner than the calls is shown from where its record is whole', () => {
+  const trace = traceOf(freeze.header, [...freeze.records, ...gapRecords({ of: 'lock', why: 'trimmed' }, 0, 3000)]);
+  expect(debuggedRecording(trace).figure.startMs).toBe(3000);
+});
+
+test('a process that has released the lock doesn’t have it in hand, even if its znode stays', () => {
+  const deletion = freeze.records.find((record) => record.kind === 'znode' && record.why === 'released')!;
+  const sofar = freeze.records.filter((record) => record !== deletion && record.atMs < deletion.atMs + 500);
+  const { stage } = debuggedRecording(traceOf(freeze.header, sofar), { isLive: true });
+  expect(stage.lock!.holder.slice(-2).map(([, , who]) => who)).toEqual(['billing-2', null]);
+  expect(stage.steps.at(-1)!.text).toContain('the lock belongs to a znode that billing-2 has left behind');
 });
 
 test('of twelve processes, each has a lane, and those who claimed the lock together have cards', () => {

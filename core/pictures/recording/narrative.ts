@@ -7,7 +7,7 @@ import { capitalize, formatFirst, formatList } from '../../text/sentence.ts';
 import type { Trace } from '../../trace/record.ts';
 import { type Instant, type Track, valueAt } from '../stage/track.ts';
 import { passagesOf, type RecordedPassage } from './passages.ts';
-import { type Standing, standingsOf } from './standing.ts';
+import { letGoOf, type Standing, standingsOf } from './standing.ts';
 import { tellRecording } from './tell-recording.ts';
 import { beliefStatus, type LockWords, lockWordsOf, stranger } from './wording.ts';
 
@@ -73,9 +73,10 @@ export function closingOf(narrative: Narrative): string {
     const [, track] = [...standings].find(([{ name }]) => name === who) ?? [];
     return !track || valueAt(track, facts.end)!.belief !== 'holding';
   });
-  const truth = isNews
-    ? ` On the server, ${words.it} belongs to ${formatList(holders.map(({ who }) => who ?? stranger))}.`
-    : '';
+  const owners = holders.map((turn) =>
+    letGoOf(facts, turn) ? `a znode that ${turn.who} has left behind` : (turn.who ?? stranger),
+  );
+  const truth = isNews ? ` On the server, ${words.it} belongs to ${formatList(owners)}.` : '';
   return `${capitalize(isLive ? 'right now' : 'when the recording ends')}, ${clauses.join('; ')}.${truth}`;
 }
 

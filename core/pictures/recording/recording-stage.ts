@@ -10,7 +10,7 @@ import { cardsOf } from './cards.ts';
 import type { Narrative } from './narrative.ts';
 import { recordedMachinesOf } from './recorded-machines.ts';
 import { recordingSteps } from './recording-steps.ts';
-import { runsMachine, usesLock } from './standing.ts';
+import { letGoOf, runsMachine, usesLock } from './standing.ts';
 import { activeOf, computed } from './tracks.ts';
 import { type BoxLookup, contenderName, partyIds, stranger } from './wording.ts';
 
@@ -177,12 +177,15 @@ function expiredSessionsOf({ expiries, znodes }: RecordingFacts, boxOf: BoxLooku
   });
 }
 
-function lockOf(
-  { holdings, start, lock, processes }: RecordingFacts,
-  cards: readonly CardBox[],
-  boxOf: BoxLookup,
-): StageLock {
-  const turns = activeOf(holdings);
+function lockOf(facts: RecordingFacts, cards: readonly CardBox[], boxOf: BoxLookup): StageLock {
+  const { holdings, start, lock, processes } = facts;
+  // A process may wait behind a znode that it has released, and then it doesn't have the lock in hand.
+  const turns = activeOf(
+    holdings.map((turn) => {
+      const end = letGoOf(facts, turn);
+      return end ? { ...turn, toMs: end.atMs, toSeq: end.seq } : turn;
+    }),
+  );
   const holder = computed(start, [turns], (now) => {
     const who = valueAt(turns, now)?.[0]?.who;
     return who === undefined ? null : boxOf(who);

@@ -13,7 +13,7 @@ import { isDecisive } from './happening.ts';
 import { type Narrative, openingOf } from './narrative.ts';
 import { runsMachine, type Standing, usesLock } from './standing.ts';
 import { activeOf, computed, stretchesOf } from './tracks.ts';
-import { beliefStatus, type LockWords, partyIds, sessionStatuses, stranger } from './wording.ts';
+import { abbreviate, beliefStatus, type LockWords, partyIds, sessionStatuses, stranger } from './wording.ts';
 
 export function recordingTimeline(narrative: Narrative): Timeline {
   const { facts, passages, words } = narrative;
@@ -53,13 +53,15 @@ export function recordingTimeline(narrative: Narrative): Timeline {
 
 /**
  * The axis is linear, so a long gap in the middle would squeeze everything else. The timeline then shows one side of it: the
- * present in a live recording, and otherwise the last part in which something went wrong.
+ * present in a live recording, and otherwise the last part in which something went wrong. A gap at the beginning is never shown.
  */
 function shownPeriodOf({ facts, passages, isLive }: Narrative) {
   const whole = periodBetween(facts.start, facts.end);
   const long = gapsFor(facts.gaps, facts.lock ? 'lock' : 'calls').filter(
     ({ why, fromMs, toMs }) =>
-      why === 'trimmed' && fromMs > whole.fromMs && toMs - fromMs > (whole.toMs - whole.fromMs) / 3,
+      why === 'trimmed' &&
+      toMs > whole.fromMs &&
+      (fromMs <= whole.fromMs || toMs - fromMs > (whole.toMs - whole.fromMs) / 3),
   );
   const parts = outside([whole], long).filter(({ fromMs, toMs }) => toMs > fromMs);
   const decisive = passages.filter(({ happenings }) => happenings.some(isDecisive));
@@ -70,7 +72,10 @@ function shownPeriodOf({ facts, passages, isLive }: Narrative) {
       ? [
           {
             atMs: shown.fromMs,
-            text: 'The recording has earlier events, before a long gap.',
+            text:
+              shown === parts[0]
+                ? 'Only part of what came before was kept.'
+                : 'The recording has earlier events, before a long gap.',
           },
         ]
       : []),
@@ -112,6 +117,7 @@ function laneWithin(whole: Lane, startMs: number, endMs: number): Lane {
 function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
   const { holdings, serverGaps, start, end, lock, processes, expiries } = facts;
   const [holders, gaps] = [activeOf(holdings), activeOf(serverGaps)];
+  const everybody = processes.map(({ name }) => name);
   const looks = computed(start, [holders, gaps], (now) => {
     const turns = valueAt(holders, now) ?? [];
     const names = formatList(turns.map(({ who }) => who ?? stranger));
@@ -129,7 +135,7 @@ function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
     const words = {
       label,
       short: names,
-      shortest: count === 1 ? `…${names.slice(-4)}` : `${count} hold`,
+      shortest: count === 1 ? abbreviate(names, everybody) : `${count} hold`,
       says: `${names}’s`,
       means: `ZooKeeper has given ${it} to somebody`,
     };
@@ -150,6 +156,7 @@ function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
       atMs,
       text: `${who ?? stranger}’s session expires`,
       short: 'session expires',
+      shortest: 'expires',
     })),
   };
 }
@@ -177,10 +184,16 @@ function beliefLane({ standings, words }: Narrative, process: RecordedProcess): 
   return withLife(lane, process);
 }
 
-function beliefLook({ belief, condition, isFalse }: Standing, words: LockWords): Look {
+/** A freeze is hatched even if the lane has nothing else to show. */
+function blankLook({ condition, isUnrecorded }: Standing): Look {
+  if (condition === 'frozen' && !isUnrecorded) return { look: 'hatched', tone: 'waits', says: 'frozen' };
+  return { ...blank, says: condition === 'running' ? '' : condition };
+}
+
+function beliefLook(standing: Standing, words: LockWords): Look {
+  const { belief, condition, isFalse } = standing;
   const isFrozen = condition === 'frozen';
-  if (!belief || belief === 'lost' || belief === 'failed')
-    return { ...blank, says: condition === 'running' ? '' : condition };
+  if (!belief || belief === 'lost' || belief === 'failed') return blankLook(standing);
   const { text, short, tone } = beliefStatus(belief, words);
   const look: Look = { look: belief === 'holding' ? 'bar' : 'thin', tone, label: text, short, says: text };
   if (isFalse)
@@ -188,9 +201,10 @@ function beliefLook({ belief, condition, isFalse }: Standing, words: LockWords):
   return isFrozen ? { ...look, look: 'hatched', says: 'frozen' } : look;
 }
 
-function sessionLook({ session, condition }: Standing): Look {
+function sessionLook(standing: Standing): Look {
+  const { session, condition } = standing;
   const status = sessionStatuses[session ?? ''];
-  if (!status) return blank;
+  if (!status) return blankLook(standing);
   const { text, short, tone } = status;
   const look = condition === 'frozen' ? 'hatched' : tone === 'holds' ? 'bar' : 'thin';
   return { look, tone, label: text, short, says: text };

@@ -1,6 +1,8 @@
 /** Where a recorded process stands at each moment. Its card, its lane and its lifeline all show this. */
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import { gapsFor } from '../../analysis/facts/recording/gaps.ts';
+import type { ZnodePeriod } from '../../analysis/facts/recording/lock.ts';
+import { finishOf, type RecordPlace } from '../../analysis/facts/recording/periods.ts';
 import type { LockBelief, RecordedProcess } from '../../analysis/facts/recording/process.ts';
 import { type Track, valueAt } from '../stage/track.ts';
 import { activeOf, computed } from './tracks.ts';
@@ -61,6 +63,24 @@ export function standingsOf(facts: RecordingFacts, process: RecordedProcess): Tr
 
 function isLatest({ beliefs }: RecordedProcess, sinceSeq: number, nowSeq: number): boolean {
   return !beliefs.some(({ fromSeq }) => fromSeq > sinceSeq && fromSeq <= nowSeq);
+}
+
+/** A znode outlives its release if the server never gets the request. @returns from when on its owner has no more use for it. */
+export function letGoOf(
+  { processes }: RecordingFacts,
+  { who, path, fromSeq, toSeq }: ZnodePeriod,
+): RecordPlace | undefined {
+  const release = processes
+    .find(({ name }) => name === who)
+    ?.beliefs.find(
+      (own) =>
+        own.znode === path &&
+        (own.state === 'releasing' || own.state === 'leaving') &&
+        !own.isTornTo &&
+        own.toSeq > fromSeq &&
+        own.toSeq < toSeq,
+    );
+  return release && finishOf(release);
 }
 
 export function runsMachine({ machines }: RecordedProcess, id: string): boolean {

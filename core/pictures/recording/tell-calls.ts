@@ -3,8 +3,10 @@ import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import type { RecordedCall, RecordedTry } from '../../analysis/facts/recording/calls.ts';
 import { covers, finishOf, startOf } from '../../analysis/facts/recording/periods.ts';
 import type { RecordedProcess } from '../../analysis/facts/recording/process.ts';
+import type { Step } from '../../analysis/facts/steps.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import type { Happening } from './happening.ts';
 import { breakerName, breakerStatuses, lockWordsOf, partyIds } from './wording.ts';
 
@@ -84,10 +86,22 @@ const breakerNews: Readonly<Record<string, string>> = {
   'half-open': 'is half-open, and lets trial calls through',
 };
 
+/** A breaker can open without a failure just before, which looks like a mistake. @returns a sentence with a leading space. */
+function whyOpened({ event, from }: Step, input: object): string {
+  if (event.type === 'trip') return ' The program has asked for that.';
+  if (event.type.startsWith('xstate.after')) return ' Its trial calls have not ended in time.';
+  if (!['settled', 'cancel', 'call'].includes(event.type) || textOf(fieldOf(event, 'outcome'), 'type') === 'failed')
+    return '';
+  const slowMs = numberOf(fieldOf(input, 'rules'), 'slowMs');
+  const calls = from?.startsWith('halfOpen') ? 'trial calls' : 'recent calls';
+  return ` Too many of its ${calls} have failed${slowMs === undefined ? '' : ` or taken over ${formatDuration(slowMs)}`}.`;
+}
+
 function tellBreakers(process: RecordedProcess, calls: readonly Happening[]): Happening[] {
   const who = process.name;
   return process.breakers.flatMap(({ address, states }) => {
     const name = breakerName(process, address);
+    const { input } = process.machines.find((machine) => machine.address === address)!;
     let before: Happening | undefined;
     return states.flatMap((period): Happening[] => {
       const { state, entry, isTornFrom } = period;
@@ -95,7 +109,7 @@ function tellBreakers(process: RecordedProcess, calls: readonly Happening[]): Ha
       const word = breakerStatuses[state]?.text ?? state;
       const isOutcome = entry.event.type === 'settled' || entry.event.type === 'cancel';
       const outcome = isOutcome ? calls.findLast(({ seq, tally }) => seq <= entry.seq && tally !== 'tries') : undefined;
-      const text = `${who}’s ${name} ${breakerNews[state] ?? `is ${word}`}.`;
+      const text = `${who}’s ${name} ${breakerNews[state] ?? `is ${word}`}.${state === 'open' ? whyOpened(entry, input) : ''}`;
       const cause = isOutcome ? outcome : state === 'half-open' ? before : undefined;
       before = { ...startOf(period), who, text, label: `${name} is ${word}`, weight: 'change', cause };
       return [before];

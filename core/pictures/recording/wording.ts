@@ -92,6 +92,16 @@ export const gapLabels: Readonly<Record<GapPeriod['why'], string>> = {
   unobserved: 'not observed',
 };
 
+/** @returns the last or else the first word of a name, as in `…2` for `billing-2`, if no other name has it there. */
+export function abbreviate(name: string, names: readonly string[]): string {
+  const wordOf = (whole: string, place: number): string | undefined => whole.match(/[\p{L}\p{N}]+/gu)?.at(place);
+  const isOwn = (place: number): boolean =>
+    wordOf(name, place) !== undefined &&
+    names.every((other) => other === name || wordOf(other, place) !== wordOf(name, place));
+  if (!names.includes(name) || wordOf(name, 1) === undefined) return name;
+  return isOwn(-1) ? `…${wordOf(name, -1)}` : isOwn(0) ? `${wordOf(name, 0)}…` : name;
+}
+
 /** `/billing/616e61__lock__0000000001` becomes `lock-0001`. */
 export function contenderName(path: string): string {
   return `lock-${path.slice(-10).replace(/^0{1,6}/, '')}`;

@@ -147,6 +147,8 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     },
     triggers: {
       ...sessionEnds,
+      // `withLock` closes its session right after it releases, without waiting for the server's answer.
+      'releasing: closed': 'it has let go',
       'replied [admitted]': 'its turn has come',
       'replied [done(list)]': 'others are ahead',
       'replied [done(recognise)]': 'its znode is found',

@@ -44,14 +44,22 @@ function rowOf(
   return {
     ...head,
     kind: 'bars',
-    bars: spans.filter(({ look }) => look !== 'none').map((span) => barOf(isRecorded ? withFreezeNamed(span) : span)),
+    bars: spans.filter(({ look }) => look !== 'none').map(isRecorded ? recordedBarOf : barOf),
     marks: marks.map((mark) => ({ ...mark, isLarge: marks.length <= mostLargeMarks })),
   };
 }
 
 /** A timeline names a freeze on a bracket, which a strip has no room for. */
 function withFreezeNamed(span: Span): Span {
-  return span.look === 'hatched' ? { ...span, label: `frozen: ${span.label}`, short: `frozen: ${span.short}` } : span;
+  return span.look === 'hatched' && span.label !== undefined
+    ? { ...span, label: `frozen: ${span.label}`, short: `frozen: ${span.short}` }
+    : span;
+}
+
+/** A recording has many short turns, which have room only for an abbreviation. */
+function recordedBarOf(span: Span): StripBar {
+  const bar = barOf(withFreezeNamed(span));
+  return span.shortest === undefined ? bar : { ...bar, labels: [...bar.labels, span.shortest] };
 }
 
 function barOf(span: Span): StripBar {

@@ -52,7 +52,7 @@ export function nameNotes(sheet: Sheet, place: LanePosition): void {
   const { lane, y } = place;
   const size = labelSize(sheet, place);
   const notes = lane.notes ?? [];
-  for (const { atMs, text, short } of notes) {
+  for (const { atMs, text, short, shortest } of notes) {
     if (atMs > sheet.nowMs) continue;
     const at = x(sheet, atMs);
     // The longer label yields to the next note.
@@ -60,7 +60,8 @@ export function nameNotes(sheet: Sheet, place: LanePosition): void {
     const isRoomy =
       short === undefined || nextMs === Infinity || at + 5 + textWidth(text, size, true) + size < x(sheet, nextMs);
     const spots = [[at + 5, y - 5] as const, [at - 5, y - 5, 'end'] as const];
-    const box = write(sheet, isRoomy ? [text, short] : [short], spots, { size, look: 'strong halo ink', isName: true });
+    const texts = isRoomy ? [text, short, shortest] : [short, shortest];
+    const box = write(sheet, texts, spots, { size, look: 'strong halo ink', isName: true });
     if (!box) continue;
     keepClear(sheet, box);
     line(sheet, 'line ink', [at, y - size], [at, y]);

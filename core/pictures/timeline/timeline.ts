@@ -51,7 +51,7 @@ export interface Lane extends Heading {
   rowsAre?: string;
   faults?: LaneFault[];
   /** External events that its spans don't show: `clock jumps`. */
-  notes?: { atMs: number; text: string; short?: string }[];
+  notes?: { atMs: number; text: string; short?: string; shortest?: string }[];
   /** A count, drawn as stairs; back to 0 where it starts again. */
   stairs: { atMs: number; count: number }[];
   /** What the stairs count, for the legend: `calls in progress`. */

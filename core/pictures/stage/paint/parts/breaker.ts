@@ -75,13 +75,16 @@ function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
 
 function drawInCard(scene: Scene, part: Breaker, state: SwitchState, { x, y, width, height }: Box): void {
   const [wireY, middleY] = [y + height / 2 + 8, y + height / 2];
-  scene.pen.line('wire', [x, wireY], [x + 10, wireY]);
-  scene.pen.line('wire', [x + 40, wireY], [x + 50, wireY]);
-  drawLever(scene, part, [x + 10, wireY], [x + 40, wireY]);
+  // A recording may have four cards side by side on a phone.
+  const unit = scene.stage.isRecorded ? Math.min(10, width / 5) : 10;
+  scene.pen.line('wire', [x, wireY], [x + unit, wireY]);
+  scene.pen.line('wire', [x + 4 * unit, wireY], [x + 5 * unit, wireY]);
+  drawLever(scene, part, [x + unit, wireY], [x + 4 * unit, wireY]);
   const left = width > 240 ? 150 : 56;
   if (width > 240) drawProgress(scene, part, state, [x + 100, middleY], 5, 88);
   const lettering = { look: 'ink', size: 13, width: width - left };
-  writeFitting(scene, breakerWords(part, scene.now), [x + left, baseline(middleY, 13)], lettering);
+  const shortest = scene.stage.isRecorded && state.position === 'open' ? ['open'] : [];
+  writeFitting(scene, [...breakerWords(part, scene.now), ...shortest], [x + left, baseline(middleY, 13)], lettering);
 }
 
 function drawLever({ pen, now }: Scene, { state }: Breaker, from: Point, to: Point): void {
