@@ -31,6 +31,9 @@ export const maxReplyBytes = 64 * 1024 * 1024;
 /** Reads reuse one buffer: allocating one for each chunk would cost more than handling the chunk. */
 const readBufferBytes = 16 * 1024;
 
+/** How long a connection that has ended its session waits for a silent server, and so keeps the process alive. */
+const partingMs = 2000;
+
 /** Opens a connection. Bytes that aren't the ZooKeeper protocol end it. */
 export function dial(server: ServerAddress, listener: ConnectionListener) {
   const pendingOps = new Map<number, Op>();
@@ -64,6 +67,7 @@ export function dial(server: ServerAddress, listener: ConnectionListener) {
   }
 
   function onData(length: number, buffer: Uint8Array): boolean {
+    if (isClosed) return true;
     reading = true;
     try {
       inbound.push(buffer.subarray(0, length));
@@ -109,11 +113,16 @@ export function dial(server: ServerAddress, listener: ConnectionListener) {
       // While reading, the flush happens after the last frame; otherwise at the end of this turn.
       if (!reading && outgoing.length === 1) process.nextTick(flush);
     },
-    /** Flushes and closes at once. The listener is not called again. */
+    /**
+     * Flushes and closes. The listener is not called again. If a `closeSession` is only now being sent, the socket stays open until
+     * the server hangs up, because a server whose reply meets a closed socket discards the requests that it hasn't read yet.
+     */
     drop(): void {
+      const isParting = outgoing.length > 0 && [...pendingOps.values()].includes('closeSession');
       flush();
       isClosed = true;
-      socket.destroy();
+      if (isParting) socket.setTimeout(partingMs, () => socket.destroy());
+      else socket.destroy();
     },
   };
 }
