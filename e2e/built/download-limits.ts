@@ -4,10 +4,10 @@
  */
 export const downloadLimits = {
   /**
-   * Every install fetches it, also in users' CI. The manual is about 1.7 MB of it: as Markdown, as pages, and as a search index.
-   * The lessons' stills, and their second address `ID-read.html`, are about 1 MB.
+   * Every install fetches it, also in users' CI. The manual is about 1.5 MB of it: as Markdown, as pages, and as a search index.
+   * The lessons' prebuilt runs and their stills are about 1.2 MB.
    */
-  tarball: 11_200_000,
+  tarball: 10_500_000,
   /** The element and one lesson, which should cost somebody's docs no more than a screenshot. */
   firstFigure: 30_000,
   /** The same with a stepper and a fence's drawing: a machine, or a lesson with `view="timeline"`. */

@@ -176,6 +176,7 @@ test.describe('without scripts', () => {
   test('the whole lesson is there, with its stills, its answers and its old anchors', async ({ page }) => {
     await page.setViewportSize(phone);
     await page.goto('lease-read.html#14');
+    await page.getByRole('link', { name: 'Open the lesson' }).click();
     const figure = page.locator('figure#freeze');
     await expect(figure).toBeInViewport();
     await expect(figure.getByRole('img').first()).toHaveJSProperty('complete', true);

@@ -12,7 +12,7 @@ const read = (file: string) => readFileSync(join(site, file), 'utf8');
 /** The site's pages, without the addresses that only redirect to one. */
 const built = (start = '') =>
   readdirSync(site).filter(
-    (file) => file.startsWith(start) && file.endsWith('.html') && !read(file).includes('http-equiv="refresh"'),
+    (file) => file.startsWith(start) && file.endsWith('.html') && !read(file).includes('<script>location.replace('),
   );
 
 test('an author sees a live figure and the lines to copy on one screen', async ({ page, baseURL }) => {

@@ -12,10 +12,14 @@ export function anchors(release: Release, { product }: Project): Probe[] {
 }
 
 function follow(product: string, lesson: string, numbers: number[]): Observation {
-  const html = readFileSync(join(product, `dist/site/${lesson}-read.html`), 'utf8');
-  const captions = [...html.matchAll(/<figure [^>]*\bid="([^"]+)"><figcaption>(.*?)<\/figcaption>/gs)];
+  const read = (page: string): string => readFileSync(join(product, 'dist/site', page), 'utf8');
+  const first = read(`${lesson}-read.html`);
   const found: Observation = {};
   for (const number of numbers) {
+    // The page has either the lesson itself, or a link to it for each anchor.
+    const onward = new RegExp(`<a id="${number}" href="([^"#]+)#${number}"`).exec(first)?.[1];
+    const html = onward === undefined ? first : read(onward);
+    const captions = [...html.matchAll(/<figure [^>]*\bid="([^"]+)"><figcaption>(.*?)<\/figcaption>/gs)];
     const id = captions.find(([, , caption]) => caption!.includes(` id="${number}"`))?.[1] ?? 'nothing';
     found[`#${number}`] = id === figureOf(product, lesson, number)?.id ? 'opens its beat' : `opens ${id}`;
   }

@@ -36,28 +36,28 @@ const shownByExample: Readonly<Record<string, ColumnStory['example']>> = {
 
 const stillsStep = ({ id }: Lesson | Primer): string => `stills/${id}`;
 
-/** Stored links to a lesson's `ID-read.html` open the same page, unfolded. @param root the repository. */
+/** @param root the repository. */
 export function lessonTargets(root: string): Targets {
   return targetsFor([...lessons, ...primers], (source) => {
     const needs = [stillsStep(source)];
     const told = (): Story<Beat | PosterBeat> =>
       isLesson(source) ? makeStory(root, source) : primerStory(root, source);
-    const page: Target = { kind: 'page', needs, make: () => lessonPage(root, source, told()) };
+    const formerPage: Target = { kind: 'file', needs, make: () => forwardingPage(told()) };
     return {
       [stillsStep(source)]: {
         kind: 'step',
         ...(isLesson(source) && { lesson: source.id }),
         make: () => retoldBeats(source, told()),
       },
-      [`${source.id}.html`]: page,
-      ...(isLesson(source) && { [`${source.id}-read.html`]: page }),
+      [`${source.id}.html`]: { kind: 'page', needs, make: () => lessonPage(root, source, told()) },
+      ...(isLesson(source) && { [`${source.id}-read.html`]: formerPage }),
       [stillsFile(source)]: { kind: 'file', needs, make: () => stillsSvg(root, source, told()) },
     };
   });
 }
 
 function lessonPage(root: string, source: Lesson | Primer, told: Story<Beat | PosterBeat>): PageParts {
-  const { id, title, description } = told;
+  const { id } = told;
   const story: ColumnStory = {
     ...told,
     ...(isLesson(source)
@@ -69,9 +69,32 @@ function lessonPage(root: string, source: Lesson | Primer, told: Story<Beat | Po
     example: shownByExample[id],
   };
   return {
-    head: headTags({ name: id, title: `${title} · Zootrope`, heading: story.column.heading, description }),
+    head: headOf(told),
     looks: markup`<style>${trusted(stageLooks)}</style>`,
     story: embeddedJson(story),
     stills: embeddedJson(retoldBeats(source, told)),
   };
+}
+
+function headOf({ id, title, description, column }: Story<Beat | PosterBeat>): ReturnType<typeof headTags> {
+  return headTags({ name: id, title: `${title} · Zootrope`, heading: column.heading, description });
+}
+
+/**
+ * Stored links to `ID-read.html` open the lesson's page, unfolded. A refresh would lose the link's anchor, so a browser
+ * without scripts gets a link to that anchor instead.
+ */
+function forwardingPage(told: Story<Beat | PosterBeat>): string {
+  const page = `./${told.id}.html`;
+  const anchors = new Set([
+    ...told.beats.flatMap(({ id, was = [] }) => [id, ...was]),
+    ...told.column.blocks.flatMap((block) => ('id' in block ? block.id : [])),
+  ]);
+  const links = [...anchors].map((id) => markup`<a id="${id}" href="${page}#${id}">Open the lesson</a>`);
+  return markup`<!doctype html><html lang="en"><head><meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="light dark">${headOf(told)}
+    <script>location.replace('${page}' + (location.search ? location.search + '&' : '?') + 'unfolded' + location.hash)</script>
+    <style>body{margin:2em;font:17px/1.4 sans-serif}a[id]:not(:target),:target~a{display:none}</style></head>
+    <body><noscript><h1>${told.title}</h1><p>This lesson has moved.</p>${links}<a href="${page}">Open the lesson</a></noscript></body></html>`
+    .html;
 }

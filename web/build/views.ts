@@ -55,10 +55,18 @@ function lessonModules(root: string, lesson: Lesson): Targets {
   const { id, variants } = lesson;
   const text = (): FigureText => readFigureText(lesson, storyOf(root, lesson));
   const usual = (): string => choose(lesson, {}).variant.id;
+  // The other variants' figures are already in `LESSON-variants.js`, so `LESSON-timelines.js` leaves them out.
   const first = (): string => `${dataModule(timelineOf(lesson, usual(), text()))}
-export const variants = () => import('./${id}-timelines.js');`;
+export async function variants() {
+  const [timelines, runs] = await Promise.all([import('./${id}-timelines.js'), import('./${id}-variants.js')]);
+  return { default: timelines.default.map((each) => ({ ...each, figure: runs.default[each.variant].figure })) };
+}`;
   const others = (): string =>
-    dataModule(variants.flatMap((variant) => (variant.id === usual() ? [] : timelineOf(lesson, variant.id, text()))));
+    dataModule(
+      variants
+        .filter((variant) => variant.id !== usual())
+        .map((variant) => ({ ...timelineOf(lesson, variant.id, text()), figure: undefined })),
+    );
   const own = (): string => `import lesson from '../../lessons/${id}/lesson.ts';
 ${dataModule(text())}
 export const catalog = { lessons: [lesson], primers: [], primerModels: [], allSets: [], figureText: () => data };`;

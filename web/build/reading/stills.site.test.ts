@@ -7,7 +7,7 @@ const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.m
 const ids = lessons.map(({ id }) => id);
 
 test.each(ids)('%s: without scripts, every beat has its old anchors, and every figure a still', (id) => {
-  const whole = /<noscript.*<\/noscript>/s.exec(read(`dist/site/${id}-read.html`))![0];
+  const whole = /<noscript.*<\/noscript>/s.exec(read(`dist/site/${id}.html`))![0];
   const beats = whole.split('<figure class="retold ').slice(1);
   const anchors = beats.map(
     (html) =>

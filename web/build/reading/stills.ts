@@ -19,13 +19,15 @@ export const stillsFile = ({ id }: Lesson | Primer): string => `${id}-stills.svg
 /** @returns the HTML of each beat by its id, and the pictures to which that refers. */
 function retell(source: Lesson | Primer, story: PageStory): { beats: Record<string, string>; pictures: string[] } {
   return cached(['stills', source.id, story.beats], isLesson(source) ? source.id : undefined, () => {
-    const pictures: string[] = [];
+    const idOf = new Map<string, string>();
     const place: typeof responsiveSvg = (sizes, label, draw) => {
       const [wide, small] = [sizes['wide']!, sizes['small']!].map((size) => {
-        const id = `still-${pictures.length}`;
         // Strokes and labels at the edge reach a little beyond a picture's own size.
         const [width, height] = [Math.ceil(size.width) + 8, Math.ceil(size.height) + 8];
-        pictures.push(`<svg id="${id}" viewBox="-4 -4 ${width} ${height}">${draw(size)}</svg>`);
+        const picture = `viewBox="-4 -4 ${width} ${height}">${draw(size)}`;
+        // Beats that show the same picture share it.
+        const id = idOf.get(picture) ?? `still-${idOf.size}`;
+        idOf.set(picture, id);
         return { url: `./${stillsFile(source)}#${id}`, size: markup`width="${width}" height="${height}"` };
       });
       return [
@@ -41,6 +43,7 @@ function retell(source: Lesson | Primer, story: PageStory): { beats: Record<stri
       );
       return [beat.id, html.replaceAll('="term-', `="term-${beat.id}-`)] as const;
     });
+    const pictures = [...idOf].map(([picture, id]) => `<svg id="${id}" ${picture}</svg>`);
     return { beats: Object.fromEntries(beats), pictures };
   });
 }
@@ -56,7 +59,7 @@ export function retoldBeats(source: Lesson | Primer, story: PageStory): Record<s
  */
 export function stillsSvg(root: string, source: Lesson | Primer, story: PageStory): string {
   const sheets = ['tokens', 'fonts'].map((name) => readFileSync(`${root}/web/style/${name}.css`, 'utf8'));
-  const styles = `${sheets.join('')}${stageLooks}
+  const styles = `${sheets.join('').replace(/\/\*.*?\*\//gs, '')}${stageLooks}
 :root{font-family:var(--sans)}
 :root>svg:not(:target){display:none}`;
   const { pictures } = retell(source, story);

@@ -19,7 +19,8 @@ export function currentCourse(): CurrentCourse | undefined {
 /** Makes a plain link to another lesson of the course carry the course along. Call it as the link is pressed. */
 export function keepCourseIn(link: HTMLAnchorElement | null, course: Course): void {
   const lesson = /^(?:\.\/)?([\w-]+)\.html(#|$)/.exec(link?.getAttribute('href') ?? '')?.[1];
-  if (link && lesson && placeIn(course, lesson)) link.search = location.search;
+  // `unfolded` applies only to the lesson that an `ID-read.html` link opened.
+  if (link && lesson && placeIn(course, lesson)) link.search = location.search.replace(/&unfolded$/, '');
 }
 
 /**
