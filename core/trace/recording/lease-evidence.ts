@@ -57,6 +57,8 @@ export class LeaseEvidence {
     if (!this.#process.isRecorded(this.#renewedMs, went.toMs)) return 'unknown';
     const sinceCloseMs = went.toMs - (this.closeAskedMs ?? Infinity);
     if (sinceCloseMs >= 0 && went.toMs < dueMs) return sinceCloseMs < promptlyMs ? 'closed' : 'unknown';
+    // A client that has asked to close its session is silent whether or not the server has heard that.
+    if (sinceCloseMs >= 0 && this.toldMs === undefined) return 'unknown';
     if (went.fromMs < dueMs) return this.#wasExpiredEarly(went, dueMs) ? 'expired' : 'unknown';
     const wasSilent = [...this.#silences, { fromMs: this.#sentMs, toMs: Infinity }].some(
       ({ fromMs, toMs }) => fromMs + this.#timeoutMs <= went.fromMs && went.toMs <= toMs,

@@ -69,6 +69,14 @@ describe('a znode that goes', () => {
     expect(deletionsIn(scene.trace())).toEqual(['closed']);
   });
 
+  test('long after its session was stopped has no known cause', () => {
+    const { scene, ana, turn } = holding();
+    ana.write({ kind: 'stop', id: turn.session.id });
+    scene.wait(timeoutMs + 500);
+    scene.delete(turn.znode);
+    expect(deletionsIn(scene.trace())).toEqual(['unknown']);
+  });
+
   test('while its owner’s lines are dropped has no known cause', () => {
     const { scene, ana, turn } = holding();
     const fromMs = scene.nowMs;
