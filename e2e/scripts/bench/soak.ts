@@ -104,7 +104,12 @@ async function soak(browser: Browser, watcher: Watcher, minutes: readonly number
   let redraws = 0;
   page.on('response', (response) => void (redraws += Number(response.url().includes(tracePath))));
   // Both ends of a window are at the start of a redraw, so that it has only whole ones.
-  const nextRedraw = () => page.waitForResponse((response) => response.url().includes(tracePath), { timeout: 60_000 });
+  const nextRedraw = () =>
+    page
+      .waitForResponse((response) => response.url().includes(tracePath), { timeout: 60_000 })
+      .catch(async () => {
+        throw new Error(`the page has stopped after ${redraws} redraws, and says: ${await page.innerText('body')}`);
+      });
   await page.goto(url);
   await page.getByRole('slider', { name: 'Timeline' }).waitFor({ timeout: 60_000 });
   const meter = await openMeter(page);

@@ -57,6 +57,7 @@
   function showPresent(): void {
     const focused = document.activeElement;
     const isFirst = !view;
+    isTouched = false;
     cursor.go(Infinity);
     // The step or the card that has the focus may be gone from the new run.
     void tick().then(() => {
@@ -80,12 +81,15 @@
   }
 
   let listTop = 0;
+  /** Whether the reader has touched the details since the last redraw. A redraw scrolls the list too, and must not pause the page. */
+  let isTouched = false;
+  const touch = (): void => void (isTouched = true);
 
   /** Scrolling back through the steps pauses too. The next redraw would otherwise pull the list away from the reader. */
   function onscrollcapture({ target }: Event): void {
     if (!(target instanceof HTMLOListElement)) return;
     const { scrollTop, scrollHeight, clientHeight } = target;
-    if (scrollTop < listTop && scrollHeight - scrollTop - clientHeight > 8) live.pause();
+    if (isTouched && scrollTop < listTop && scrollHeight - scrollTop - clientHeight > 8) live.pause();
     listTop = scrollTop;
   }
 </script>
@@ -147,7 +151,15 @@
     <div class="side stack">
       <Tabs label="Details" titles={parts} bind:chosen={part} />
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <section class="part" aria-label={parts[part]} tabindex={part === 'steps' ? undefined : 0} {onscrollcapture}>
+      <section
+        class="part"
+        aria-label={parts[part]}
+        tabindex={part === 'steps' ? undefined : 0}
+        {onscrollcapture}
+        onwheelcapture={touch}
+        ontouchmovecapture={touch}
+        onpointerdowncapture={touch}
+      >
         {#if part === 'steps'}<Steps {debugging} />
         {:else if part === 'results'}
           <Results recorded={run} simulated={undefined} />
