@@ -169,7 +169,7 @@ async function startService({ nextAnswer }: Plan) {
     nextCall: (isFit: (pid: number) => boolean, withinMs: number) =>
       new Promise<number | undefined>((resolve) => {
         const timer = setTimeout(end, withinMs);
-        const onCall = (pid: number): void => void (isFit(pid) && end(pid));
+        const onCall = (pid: number): void => (isFit(pid) ? end(pid) : undefined);
         function end(pid?: number): void {
           clearTimeout(timer);
           calls.off('call', onCall);

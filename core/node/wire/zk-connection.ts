@@ -67,7 +67,6 @@ export function dial(server: ServerAddress, listener: ConnectionListener) {
   }
 
   function onData(length: number, buffer: Uint8Array): boolean {
-    if (isClosed) return true;
     reading = true;
     try {
       inbound.push(buffer.subarray(0, length));
