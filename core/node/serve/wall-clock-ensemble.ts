@@ -28,8 +28,9 @@ export function wallClockEnsemble(
   outletOf: OutletOf,
   applied?: EnsembleEnvironment['applied'],
 ) {
-  const startedMs = Date.now();
+  // In this order, because Node loads `performance` at its first use, which can take milliseconds.
   const nowMs = clock();
+  const startedMs = Date.now();
   const members = ensemble(settings, { startedMs, drawOf: () => Math.random, applied });
   for (const server of members.servers) members.setClock(0, server, 1, startedMs);
   const running = processes<() => void>();
