@@ -71,7 +71,10 @@ test('a trace that was kept is checked again, to the same verdicts', async () =>
 
 describe('bad usage is a 2 and one line that says what would be right', () => {
   test.each([
-    [[], 'missing command; use lessons, run, break, figure, check, open, who, serve, try, site, exercise, or --help'],
+    [
+      [],
+      'missing command; use lessons, run, break, figure, check, open, who, serve, try, watch, site, exercise, or --help',
+    ],
     [['sing'], 'unknown command "sing"; the commands are site, lessons, exercise, run, break, figure, check, try'],
     [['run'], '"run" takes one lesson: zootrope run LESSON[/VARIANT]'],
     [['run', 'nothing'], 'there is no lesson "nothing"; the lessons are: registration, lost-watch'],
