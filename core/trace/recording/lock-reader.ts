@@ -53,8 +53,7 @@ export class LockReader implements MachineReader {
     if (event.type === 'connected' && from === to && effects.length === 0) return;
     const turn = this.#turn ?? this.#begin(at);
     turn.lock.usedMs = Math.max(turn.lock.usedMs, at);
-    if (/^(doubtful|lost)/.test(to) && topStateOf(to) !== topStateOf(from ?? ''))
-      this.#scribe.histories.landmarks.add(at);
+    if (/^(doubtful|lost)/.test(to) && topStateOf(to) !== topStateOf(from ?? '')) this.#markTrouble(turn.lock, at);
     const entry = this.#scribe.writeStep(turn, this.place!, step, this.#session?.causeOf(event));
     this.#session?.emitted(effects, entry);
     if (isBetweenTurns(to)) this.#end();
@@ -62,9 +61,14 @@ export class LockReader implements MachineReader {
 
   abandon(atMs: number): void {
     if (!this.#turn) return;
-    this.#scribe.histories.landmarks.add(atMs);
+    this.#markTrouble(this.#turn.lock, atMs);
     this.#turn.episode.endMs = atMs;
     this.#end();
+  }
+
+  #markTrouble(lock: SeenLock, atMs: number): void {
+    this.#scribe.histories.landmarks.add(atMs);
+    lock.troubledMs = atMs;
   }
 
   #begin(atMs: number): Thread & { lock: SeenLock } {

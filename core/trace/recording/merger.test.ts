@@ -257,6 +257,21 @@ describe('of several locks', () => {
     });
   });
 
+  test('one that was lost outlasts a stream of others, for ten minutes', () => {
+    const scene = new Scene();
+    const ana = scene.start('ana');
+    const session = ana.connect();
+    const isKeptAfterOthers = (folder: string) => {
+      for (let order = 0; order < 40; order++) ana.release(ana.hold(ana.enter(session, `${folder}/${order}`)));
+      return scene.trace().header.recording!.locks.some(({ path }) => path === '/lost');
+    };
+    isKeptAfterOthers('/early');
+    ana.learnOfExpiry(ana.hold(ana.enter(ana.connect(), '/lost')));
+    expect(isKeptAfterOthers('/soon')).toBe(true);
+    scene.wait(11 * 60_000);
+    expect(isKeptAfterOthers('/late')).toBe(false);
+  });
+
   test('the shown one changes only for a clearly busier one', () => {
     const merger = new Merger();
     const shown = 'ababbbbb'.split('').map((name, at) => {

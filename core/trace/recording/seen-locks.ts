@@ -12,6 +12,8 @@ export interface SeenLock {
   turns: number;
   openTurns: number;
   usedMs: number;
+  /** When it was last lost or in doubt, or a process died in its line. */
+  troubledMs: number;
 }
 
 /** Idle locks are forgotten beyond this number. */
@@ -47,7 +49,7 @@ export class SeenLocks {
       this.#makeRoom();
       const history = this.#histories.newHistory('lock', this.#forgottenMs);
       const contenders = new Contenders(path, history, this.#histories, this.#forgottenMs);
-      lock = { path, history, contenders, turns: 0, openTurns: 0, usedMs: atMs };
+      lock = { path, history, contenders, turns: 0, openTurns: 0, usedMs: atMs, troubledMs: -Infinity };
       this.#byPath.set(path, lock);
     }
     lock.usedMs = Math.max(lock.usedMs, atMs);
@@ -73,10 +75,14 @@ export class SeenLocks {
     return [...this.#byPath.values()].filter(({ turns }) => turns > 0).sort((a, b) => b.turns - a.turns);
   }
 
-  /** Spares the busiest few, so that a stream of locks that are each used once can't push them out. */
+  /** Spares the busiest few and the latest few that were in trouble, so that a stream of locks that are each used once can't push them out. */
   #makeRoom(): void {
     if (this.#byPath.size < mostLocks) return;
-    const spared = new Set([...this.#byTurns().slice(0, mostLocks / 4), this.#busiest]);
+    const busiest = this.#byTurns();
+    const troubled = busiest
+      .filter(({ troubledMs }) => this.#histories.landmarks.isNear(troubledMs, troubledMs))
+      .sort((a, b) => b.troubledMs - a.troubledMs);
+    const spared = new Set([...busiest.slice(0, mostLocks / 4), ...troubled.slice(0, mostLocks / 4), this.#busiest]);
     const idle = [...this.#byPath.values()]
       .filter((lock) => lock.openTurns === 0 && !spared.has(lock) && lock.path !== this.#chosen)
       .sort((a, b) => Math.sign(a.turns) - Math.sign(b.turns) || a.usedMs - b.usedMs);
