@@ -14,13 +14,18 @@ import { basename, dirname, extname, join } from 'node:path';
 const slowBeats = 4;
 
 /** Fails instead of waiting for the reader of a pipe. */
-const withoutWaiting = fs.constants.O_WRONLY | fs.constants.O_NONBLOCK;
+const withoutWaiting = fs.constants.O_WRONLY | fs.constants.O_APPEND | fs.constants.O_NONBLOCK;
+
+/** Such a name may lead to an ordinary file, but that file also has the program's own output. */
+const openDescriptor = /^\/(dev\/std(out|err)|(dev|proc\/[^/]+)\/fd\/\d+)$/;
 
 export class ReplacedFile {
   readonly #name: string;
   /** A device or a pipe can't be replaced, so it gets only the last version. */
   readonly #isStream: boolean;
   readonly #draft: string;
+  /** Each version gets the permissions of the file that was there first. */
+  readonly #permissions: { mode: number };
   /** The number in the file's present name, or 0 for none. */
   #number = 0;
   /** The inode of our latest version, and during a rename also that of the one before. */
@@ -32,7 +37,8 @@ export class ReplacedFile {
   /** @throws the file system's error if the file can't be created. */
   constructor(name: string) {
     const found = fs.statSync(name, { throwIfNoEntry: false });
-    this.#isStream = found !== undefined && !found.isFile() && !found.isDirectory();
+    this.#isStream = found !== undefined && (openDescriptor.test(name) || !(found.isFile() || found.isDirectory()));
+    this.#permissions = { mode: (found?.mode ?? 0o666) & 0o777 };
     if (!this.#isStream) fs.appendFileSync(name, '');
     this.#name = this.#isStream ? name : fs.realpathSync(name);
     this.#draft = join(dirname(this.#name), `.${basename(this.#name)}.${randomBytes(4).toString('hex')}`);
@@ -41,7 +47,7 @@ export class ReplacedFile {
       let number = 1;
       while (fs.existsSync(this.#numbered(number))) number++;
       fs.renameSync(this.#name, this.#numbered(number));
-      fs.appendFileSync(this.#name, '');
+      fs.appendFileSync(this.#name, '', this.#permissions);
     }
     this.#inodes = [fs.statSync(this.#name, exactly)?.ino];
   }
@@ -66,7 +72,7 @@ export class ReplacedFile {
     this.#beats = 0;
     try {
       if (this.#isStream) return await writeFile(this.#name, text, { flag: withoutWaiting });
-      await writeFile(this.#draft, text);
+      await writeFile(this.#draft, text, this.#permissions);
       const { ino } = await stat(this.#draft, { bigint: true });
       while (this.#isForeign(await stat(this.#path, { bigint: true }).catch(() => undefined))) this.#number++;
       this.#inodes = [ino, this.#inodes[0]];
@@ -92,7 +98,7 @@ export class ReplacedFile {
       // An older version that is on its way must not arrive after this one.
       fs.rmSync(this.#draft, { force: true });
       try {
-        fs.writeFileSync(draft, text);
+        fs.writeFileSync(draft, text, this.#permissions);
         while (this.#isForeign(fs.statSync(this.#path, exactly))) this.#number++;
         fs.renameSync(draft, this.#path);
       } finally {

@@ -1,6 +1,16 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
@@ -120,4 +130,20 @@ test.runIf(process.platform === 'linux')('a full device or an unread pipe costs 
   await takeTurn('ana', trace);
   await expect.poll(() => warnings).toEqual([expect.stringContaining('ENOSPC'), expect.stringContaining('ENXIO')]);
   expect(statSync(trace).isFIFO()).toBe(true);
+});
+
+test.runIf(process.platform === 'linux')('output that is redirected to a file is added to, not replaced', async () => {
+  const descriptor = openSync(trace, 'a');
+  onTestFinished(() => closeSync(descriptor));
+  writeFileSync(descriptor, 'before\n');
+  await takeTurn('ana', `/dev/fd/${descriptor}`);
+  writeFileSync(descriptor, 'after\n');
+  expect(readFileSync(trace, 'utf8')).toMatch(/^before\n\{"schema".*ana\/lock.*\nafter\n$/s);
+  expect(readdirSync(folder)).toEqual(['ana.ndjson']);
+});
+
+test.skipIf(process.platform === 'win32')('a private file stays private', async () => {
+  writeFileSync(trace, 'earlier', { mode: 0o600 });
+  await takeTurn('ana', trace);
+  expect([entering('held'), statSync(trace).mode & 0o777]).toEqual([['ana/lock'], 0o600]);
 });
