@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import * as v from 'valibot';
 import type { TestServiceOptions } from '../calls/service/test-service.ts';
+import { pruneRecordings } from '../recording/recordings.ts';
 import { temporaryFolder } from '../recording/temporary-folder.ts';
 import { checksOf, ensembleEntries, wholeNumber, type TestEnsembleOptions } from '../serve/ensemble-options.ts';
 import { readClaim } from '../serve/trial/claim.ts';
@@ -43,11 +44,12 @@ const optionsSchema = strictOptions({
 
 /**
  * Makes the processes that Playwright starts from here on record, for the stories of failed tests. Workers load the
- * configuration again, but they have inherited the folder by then, so only the runner creates and removes it.
+ * configuration again, but they have inherited the folder by then, so only the runner creates, prunes and removes it.
  */
 function startRecording(): void {
   if (process.env['ZOOTROPE_RECORD'] !== undefined) return;
   const folder = (process.env['ZOOTROPE_RECORD'] = temporaryFolder());
+  pruneRecordings(folder);
   process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
 }
 

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Trace } from '../../trace/record.ts';
 import { hostNowMs } from '../recorder/host-clock.ts';
-import { followRecordings } from './recordings.ts';
+import { followRecordings, pruneRecordings } from './recordings.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const patiently = { timeout: 20_000, interval: 50 };
@@ -98,4 +98,25 @@ test('gives the same trace after it is closed, although the folder has gone', as
   rmSync(folder, { recursive: true });
   expect(told(trace)).toEqual(['open']);
   expect(recordings.trace()).toEqual(trace);
+});
+
+test('prunes a folder that nobody follows, and spares the processes that still run', async () => {
+  const { folder, child, recordings, append } = await setUp();
+  recordings.close();
+  appendFileSync(join(folder, `${process.pid}-running.0.steps`), '');
+  for (let id = 0; id < 130; id++) append(0, '', `r${id}`);
+  child.kill('SIGKILL');
+  onTestFinished(pruneRecordings(folder));
+  await vi.waitFor(() => expect(readdirSync(folder)).toHaveLength(101), patiently);
+  expect(readdirSync(folder)).toContain(`${process.pid}-running.0.steps`);
+}, 30_000);
+
+test('a new folder removes that of a killed process, and no other', async () => {
+  const { folder, child } = await setUp();
+  const abandoned = folder.replace(/-\d+-(\w+)$/, `-${child.pid}-$1`);
+  mkdirSync(abandoned);
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  rmSync(temporaryFolder(), { recursive: true });
+  expect([existsSync(abandoned), existsSync(folder)]).toEqual([false, true]);
 });

@@ -1,6 +1,6 @@
 /** Follows the recordings in a folder, and merges them into one trace. */
 
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Trace } from '../../trace/record.ts';
 import type { Line } from '../../trace/recording/line.ts';
@@ -34,6 +34,7 @@ interface News {
 }
 
 const pollMs = 200;
+const pruneMs = 1000;
 /** The files of ended processes are deleted beyond these limits. The latest stay, because another reader may follow the same folder. */
 const mostEnded = 100;
 const mostEndedBytes = 16 << 20;
@@ -104,6 +105,18 @@ export function followRecordings(folder: string): Recordings {
       isClosed = true;
     },
   };
+}
+
+/** Bounds a folder that nobody follows, without reading the recordings. @returns a function that stops it. */
+export function pruneRecordings(folder: string): () => void {
+  const ended = new Map<string, number>();
+  return every(pruneMs, () => {
+    const recordings = recordingsIn(folder);
+    for (const [id, { names }] of recordings)
+      if (!ended.has(id) && processState(Number.parseInt(id)) === 'gone')
+        ended.set(id, sum(names.map((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0)));
+    deleteOldest(folder, ended, recordings);
+  });
 }
 
 /** A line of another shape, as another version of the recorder may write, leaves a gap. It must not end the watched program. */
