@@ -61,6 +61,15 @@ test('shows a gap for a damaged line, for a torn one and for a missing file, but
   expect(told(recordings.trace()).filter((word) => word === 'dropped')).toHaveLength(3);
 });
 
+test('shows a gap for a process of which no line has reached the disk, also after its end', async () => {
+  const { folder, child, recordings } = await setUp();
+  appendFileSync(join(folder, `${child.pid}-a.behind`), '');
+  expect(told(recordings.trace())).toEqual(['dropped']);
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  expect(told(recordings.trace())).toEqual(['dropped']);
+});
+
 test('shows a gap for a line of another shape', async () => {
   const { recordings, append, opening } = await setUp();
   append(0, opening() + line({ kind: 'step', id: 1 }) + step('open'));

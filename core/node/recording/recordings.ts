@@ -59,6 +59,8 @@ export function followRecordings(folder: string): Recordings {
       atMs = Math.max(atMs, line.at);
       return { atMs, tell: () => addOrSkip(merger, id, line) };
     });
+    const period = { fromMs: polledMs, toMs: nowMs };
+    if (isBehind) news.push({ atMs, tell: () => merger.refused(id, Number.parseInt(id), period) });
     if (state !== 'gone' && !tail.hasExited)
       return [...news, { atMs, tell: () => merger.alive(id, nowMs, { isStopped: state === 'stopped', isBehind }) }];
     tails.delete(id);

@@ -24,7 +24,7 @@ export function recordingSequence(narrative: Narrative, stage: Stage): Sequence 
   const columns = [
     { id: partyIds.zookeeper, name: 'ZooKeeper' },
     ...named.map((name) => ({ id: name, name })),
-    { id: partyIds.others, name: `${names.length - named.length} others` },
+    { id: partyIds.others, name: names.length > named.length ? `${names.length - named.length} others` : 'Others' },
     { id: partyIds.service, name: 'Service' },
   ];
   return {

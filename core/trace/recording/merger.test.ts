@@ -272,6 +272,16 @@ describe('of several locks', () => {
     expect(isKeptAfterOthers('/late')).toBe(false);
   });
 
+  test('the shown one has the gap of a process that was seen only at another', () => {
+    const { scene } = holding();
+    const cy = scene.start('cy');
+    cy.release(cy.hold(cy.enter(cy.connect(), '/other')));
+    cy.write({ kind: 'gap', fromMs: scene.nowMs, dropped: 500 });
+    cy.end('exit');
+    const faults = scene.trace({ path: '/lock' }).records.flatMap((each) => (each.kind === 'fault' ? each.fault : []));
+    expect(faults[0]).toMatchObject({ type: 'gap', of: 'all', why: 'dropped', process: 'cy' });
+  });
+
   test('the shown one changes only for a clearly busier one', () => {
     const merger = new Merger();
     const shown = 'ababbbbb'.split('').map((name, at) => {

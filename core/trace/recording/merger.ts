@@ -12,6 +12,7 @@ import { addressesOf } from './addresses.ts';
 import { assemble } from './assemble.ts';
 import { sequenceOf } from './contenders.ts';
 import { Histories } from './histories.ts';
+import type { HostPeriod } from './host-period.ts';
 import type { Line } from './line.ts';
 import { SeenLocks, parentOf } from './seen-locks.ts';
 import { Scribe } from './machine-reader.ts';
@@ -19,7 +20,7 @@ import type { Observation } from './observation.ts';
 import { ProcessLife, type ProcessStatus } from './process-life.ts';
 import { RecordingReader } from './recording-reader.ts';
 import { participantAt } from './roster.ts';
-import { select } from './select.ts';
+import { droppedOutside, select } from './select.ts';
 
 export interface TraceQuery {
   /** The lock to show. By default, it is the busiest. */
@@ -32,11 +33,16 @@ export interface TraceQuery {
   everyLock?: boolean | undefined;
 }
 
+const mostEndedWithDrops = 30;
+
 export class Merger {
   readonly #histories: Histories;
   readonly #locks: SeenLocks;
   /** By recording, until its process is gone. */
   readonly #readers = new Map<string, RecordingReader>();
+  /** By recording: the processes of which no line has reached the disk. */
+  readonly #unheard = new Map<string, ProcessLife>();
+  #endedWithDrops: ProcessLife[] = [];
   #processes = 0;
   #firstLineMs = Infinity;
 
@@ -50,6 +56,7 @@ export class Merger {
   add(recording: string, line: Line): void {
     let reader = this.#readers.get(recording);
     if (!reader) {
+      this.#unheard.delete(recording);
       const life = new ProcessLife(
         ++this.#processes,
         line.kind === 'gap' && line.fromMs > -Infinity ? line.fromMs : line.at,
@@ -62,6 +69,14 @@ export class Merger {
     reader.read(line);
   }
 
+  /** Reports that the disk has refused a process's lines in a period. It matters only if the disk has taken none. */
+  refused(recording: string, pid: number, { fromMs, toMs }: HostPeriod): void {
+    if (this.#readers.has(recording)) return;
+    const life = this.#unheard.get(recording) ?? Object.assign(new ProcessLife(0, fromMs), { pid });
+    life.seenAlive(toMs, { isStopped: false, isBehind: true });
+    this.#unheard.set(recording, life);
+  }
+
   /** Reports that a process existed at `atMs`. The lines that it had written by then must have been added. */
   alive(recording: string, atMs: number, status: ProcessStatus): void {
     this.#readers.get(recording)?.life.seenAlive(atMs, status);
@@ -70,10 +85,14 @@ export class Merger {
   /** Reports that a process has ended. All its lines must have been added. */
   gone(recording: string): void {
     const reader = this.#readers.get(recording);
-    if (!reader) return;
-    if (!reader.life.end) reader.life.vanished();
-    reader.close();
+    const life = reader?.life ?? this.#unheard.get(recording);
+    if (!life) return;
+    if (!life.end) life.vanished();
+    reader?.close();
     this.#readers.delete(recording);
+    this.#unheard.delete(recording);
+    if (life.interruptions.some(({ why }) => why === 'dropped'))
+      this.#endedWithDrops = [...this.#endedWithDrops, life].slice(-mostEndedWithDrops);
   }
 
   /** Reports that the observer's own process is running. A long pause between two reports is a period without the observer. */
@@ -102,6 +121,8 @@ export class Merger {
     const locks = everyLock ? this.#locks.all : [this.#locks.get(lock ?? '') ?? []].flat();
     const selection = select(this.#histories, { locks, period: { fromMs, toMs: nowMs }, withRequests });
     const { entries, requests, processes, completeMs } = selection;
+    const lives = [...Array.from(this.#readers.values(), ({ life }) => life), ...this.#unheard.values()];
+    selection.disturbances.push(...droppedOutside(selection, [...lives, ...this.#endedWithDrops]));
     const startMs = fromMs > -Infinity ? fromMs : this.#firstLineMs;
     // Time 0 is the first line, so the times in successive traces agree. Whatever the observer saw earlier is there from the start.
     let zeroMs = Math.min(startMs, nowMs);

@@ -70,6 +70,18 @@ export function select(histories: Histories, { locks, period, withRequests }: Wa
   return { entries: all, lastSteps: onlyForState, requests: requests.entries, disturbances, processes, completeMs };
 }
 
+/** A process that has no entry in a selection may have used its lock in the records that were dropped. @returns those gaps. */
+export function droppedOutside({ processes }: Selection, lives: readonly ProcessLife[]): RecordedDisturbance[] {
+  const selected = new Set([...processes.values()].flat());
+  return lives
+    .filter((life) => !selected.has(life))
+    .flatMap((process) =>
+      process.interruptions
+        .filter(({ why }) => why === 'dropped')
+        .map((period) => gap(period, 'all', 'dropped', participantAt({ process, name: undefined }))),
+    );
+}
+
 function trimmed(excerpts: readonly HistoryExcerpt[], of: RecordingGap['of']): RecordedDisturbance[] {
   return union(excerpts.flatMap(({ gaps }) => gaps)).map((period) => gap(period, of, 'trimmed'));
 }
