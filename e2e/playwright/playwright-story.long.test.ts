@@ -36,7 +36,13 @@ test('a timeout and a retry that the recording has are told', () => {
 
 test('a freeze is told', () => {
   expect(errorOf('frozen')).toMatch(
-    /billing-2 is frozen for .*billing-2 hangs up on request 1 .*because it has lost the lock/s,
+    /billing-2 sends request 1 .*billing-2 is frozen for .*billing-2 hangs up on request 1 .*because it has lost the lock/s,
+  );
+});
+
+test('a kill is told after the request that the replica had sent', () => {
+  expect(errorOf('killed')).toMatch(
+    /billing-2 sends request 1 .*billing-2 is killed.*billing-2 hangs up on request 1 .*its process has ended.*billing-1 sends request 2/s,
   );
 });
 

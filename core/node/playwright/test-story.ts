@@ -50,10 +50,13 @@ export function testStory(
   /** By recorded process: what the story calls it. */
   const names = new Map<string, string>();
   const backoffs = new Map<number, SeenStep>();
+  /** By the request's id: when its sender recorded it. */
+  const sentMs = new Map<string | undefined, number>();
   for (const { id, ended } of ownRequestsOf(seen.run!.trace).values()) {
     const arrival = arrivals.get(id);
     if (!arrival) continue;
     const request = recorded?.find(arrival.port, arrival.atMs);
+    if (request) sentMs.set(id, request.atMs);
     const { process } = request ?? {};
     const own = holdings.findLast(
       ({ session, fromMs }) => process && recorded!.sessions.get(session) === process && fromMs <= arrival.atMs,
@@ -88,7 +91,7 @@ export function testStory(
     ...[...backoffs.values()].map((step) => afterHangUp(step, own)),
     ...notes.map(({ atMs, text }): SeenStep => ({ text, row: noteRow(serviceColumn, atMs, 'remark', text) })),
     ...shown.flatMap(holdingSteps),
-    ...faults.flatMap(faultSteps),
+    ...faults.flatMap((fault) => faultSteps(fault, startOf(fault, own, sentMs))),
   ].sort((a, b) => a.row.atMs - b.row.atMs);
   const spans: CallsStory['spans'] = [
     ...shown.map(({ who, fromMs, toMs = Infinity }) => ({ column: who, look: 'holds' as const, fromMs, toMs })),
@@ -167,11 +170,30 @@ function holdingSteps({ who, lock, fromMs, toMs, loss }: LockHolding): SeenStep[
   return [start, noteOn(who, toMs, loss ? 'risk' : 'plain', loss ? `loses ${lock}: ${loss}` : `releases ${lock}`)];
 }
 
-function faultSteps({ type, process, fromMs, toMs = Infinity }: ProcessEvent): SeenStep[] {
-  if (type === 'kill' && fromMs > 0) return [noteOn(process, fromMs, 'fault', 'is killed')];
+/**
+ * A recording dates a kill or a freeze by the process's last line. That may be the line of a request, which the service
+ * sees a moment later, and the story must not have a dead or frozen process send it.
+ */
+function startOf(
+  { process, fromMs, toMs = Infinity }: ProcessEvent,
+  own: readonly SeenStep[],
+  sentMs: ReadonlyMap<string | undefined, number>,
+): number {
+  const earlier = own.filter(
+    ({ request, row }) =>
+      row.is === 'message' &&
+      row.from === process &&
+      row.atMs < toMs &&
+      (sentMs.get(request) ?? Infinity) <= fromMs + clockSlackMs,
+  );
+  return Math.max(fromMs, earlier.at(-1)?.row.atMs ?? fromMs);
+}
+
+function faultSteps({ type, process, fromMs, toMs = Infinity }: ProcessEvent, atMs: number): SeenStep[] {
+  if (type === 'kill' && fromMs > 0) return [noteOn(process, atMs, 'fault', 'is killed')];
   if (type !== 'pause') return [];
   const length = toMs === Infinity ? 'until the test ends' : `for ${formatDuration(toMs - fromMs)}`;
-  return [noteOn(process, fromMs, 'fault', `is frozen ${length}`)];
+  return [noteOn(process, atMs, 'fault', `is frozen ${length}`)];
 }
 
 /** They may be sent to another process, which limits their size. */
