@@ -55,7 +55,7 @@ describe.each([
   });
 
   test.each([
-    ['ana locks, ana works', 'no fault happened'],
+    ['ana locks, ana works', 'ZooKeeper had no fault'],
     ['ana locks, ana works, cut ana', 'ana did not lose /lock to "cut ana"'],
     ['ana locks, bo locks, expire bo, ana works', 'hit bo while it was only waiting'],
     ['ana locks, expire ana, wait', 'No holder of /lock'],

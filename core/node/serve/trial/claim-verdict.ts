@@ -146,7 +146,7 @@ function whyCalm({ lock, exposure }: LockClaim, { observer, plan: { strikes } }:
       reason: `${observer.nameOf(gone.session)} had left before it lost ${gone.lock}`,
       hasMissed: strikes.length > 0,
     };
-  if (strikes.length === 0) return { reason: `no fault happened, and no holder lost ${lock}`, hasMissed: false };
+  if (strikes.length === 0) return { reason: `ZooKeeper had no fault, and no holder lost ${lock}`, hasMissed: false };
   const hits = strikes.flatMap((strike) =>
     strike.contenders.filter((contender) => fitsPattern(contender.lock, lock)).map((hit) => ({ ...strike, ...hit })),
   );
