@@ -9,6 +9,7 @@ import { callZootrope } from '../../core/node/fixtures/call-zootrope.ts';
 import { readHeader, readTrace } from '../../core/trace/ndjson.ts';
 import { mustReplay } from '../../core/trace/replay-rule.ts';
 import { readLessonTrace } from '../../web/pages/trace/read-lesson-trace.ts';
+import { readRecording } from '../../web/pages/trace/read-recording.ts';
 import { readTextTrace } from '../../web/pages/trace/read-text-trace.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -27,6 +28,11 @@ const traces = globSync(['e2e/fixtures/kept/*/traces/*', '{core/authoring,core/e
 /** An exercise's trace has never had a figure. command-line.long.test.ts checks it, like every other trace. */
 const drawable = traces.filter(({ header }) => !header.program);
 
+async function openOnSite(trace) {
+  if (trace.header.cast) return readRecording(trace);
+  return (trace.header.text === undefined ? await readLessonTrace(trace) : readTextTrace(trace)).opened;
+}
+
 test('no release’s trace names this version, so the version in package.json has been raised since the last release', () => {
   expect(traces.length).toBeGreaterThan(100);
   const released = traces.filter(({ name }) => name.startsWith('e2e/'));
@@ -39,8 +45,7 @@ test.for(drawable.map((trace) => [trace.name, trace] as const))('%s is drawn', a
   expect(await callZootrope('figure', file)).toMatchObject({ exit: 0, stdout: expect.stringContaining('<svg') });
   // The site opens a design's trace with the same code as the command line.
   if (header.design) return;
-  const trace = readTrace(text);
-  const { opened } = header.text === undefined ? await readLessonTrace(trace) : readTextTrace(trace);
+  const opened = await openOnSite(readTrace(text));
   expect(opened.recorded.stage.steps).not.toEqual([]);
   expect(opened.recorded.figure.lanes).not.toEqual([]);
 });
