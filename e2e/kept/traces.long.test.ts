@@ -7,6 +7,7 @@ import { globSync } from 'tinyglobby';
 import { afterAll, expect, test } from 'vitest';
 import { callZootrope } from '../../core/node/fixtures/call-zootrope.ts';
 import { readHeader, readTrace } from '../../core/trace/ndjson.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { mustReplay } from '../../core/trace/replay-rule.ts';
 import { readLessonTrace } from '../../web/pages/trace/read-lesson-trace.ts';
 import { readRecording } from '../../web/pages/trace/read-recording.ts';
@@ -28,7 +29,7 @@ const traces = globSync(['e2e/fixtures/kept/*/traces/*', '{core/authoring,core/e
 /** An exercise's trace has never had a figure. command-line.long.test.ts checks it, like every other trace. */
 const drawable = traces.filter(({ header }) => !header.program);
 
-async function openOnSite(trace) {
+async function openOnSite(trace: Trace) {
   if (trace.header.cast) return readRecording(trace);
   return (trace.header.text === undefined ? await readLessonTrace(trace) : readTextTrace(trace)).opened;
 }
