@@ -15,7 +15,7 @@ import { isServer } from '../../../simulator/scenario/faults.ts';
 import { counted } from '../../../text/count.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import { machineOf, participantOf } from '../../../trace/participant-of.ts';
-import type { Trace, Typed } from '../../../trace/record.ts';
+import type { Trace, TraceRecord, Typed } from '../../../trace/record.ts';
 import { directCallers, messageEnds, type Setup } from '../build/setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import { eventsIn, type Script } from '../parse/script.ts';
@@ -267,13 +267,18 @@ function activeTimes(who: string, countsSession: boolean, { trace, words }: RunV
     if (interval) interval.toMs = atMs;
     open.delete(actor);
   };
+  // On a real clock, a process restarts a little after the time at which its kill was to end.
+  const dueMs = ({ atMs, cause }: TraceRecord) => {
+    const before = cause === null ? undefined : trace.records[cause];
+    return before?.kind === 'fault' ? Math.min(atMs, numberOf(before.fault, 'toMs') ?? atMs) : atMs;
+  };
   for (const record of trace.records) {
     const { actor, atMs } = record;
     if (killed(record) === who) for (const address of open.keys()) close(address, atMs);
     if (record.kind !== 'step' || participantOf(actor) !== who) continue;
     if (machineOf(actor) === 'session' && !countsSession) continue;
     if (restingMarks.includes(wordsFor(words, actor, record.to).mark)) close(actor, atMs);
-    else if (!open.has(actor)) times.push(open.set(actor, { fromMs: atMs, toMs: Infinity }).get(actor)!);
+    else if (!open.has(actor)) times.push(open.set(actor, { fromMs: dueMs(record), toMs: Infinity }).get(actor)!);
   }
   // One that is dead when it should start takes no step.
   const startMs = setup.starts[who];
