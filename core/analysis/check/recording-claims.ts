@@ -9,7 +9,7 @@ import { covers, type RecordedPeriod } from '../facts/recording/periods.ts';
 import type { BeliefPeriod } from '../facts/recording/process.ts';
 
 export interface RecordingClaim {
-  id: 'one-holder' | 'true-beliefs' | 'calls-succeed' | 'something-recorded';
+  id: 'one-holder' | 'true-beliefs' | 'calls-succeed' | 'other-locks' | 'something-recorded';
   statement: string;
   verdict: Verdict;
 }

@@ -290,6 +290,13 @@ describe('the commands', { timeout: 60_000 }, () => {
     expect(await verdictsOf(empty)).toEqual({ exit: 1, 'something-recorded': 'unknown' });
   });
 
+  test('check doesn’t pass a recording whose other lock it hasn’t judged', async () => {
+    const { header, records } = election;
+    const locks = [...header.recording!.locks, { path: '/other', turns: 2 }];
+    const verdicts = await verdictsOf({ header: { ...header, recording: { ...header.recording!, locks } }, records });
+    expect(verdicts).toEqual({ exit: 1, 'one-holder': 'holds', 'true-beliefs': 'holds', 'other-locks': 'unknown' });
+  });
+
   test('open tells each process of a recording apart, and the expiry that the observer saw', async () => {
     const file = saved(freeze);
     const { stdout } = await callZootrope('open', file, '--out', `${file}.svg`);
