@@ -87,8 +87,67 @@ test('line ends are no part of a text', () => {
 const design = "const app = participant('App');\nat(0, app, () => sleep(1));";
 
 test.each([
+  'zootrope:line-numbers',
+  'zootrope:line-numbers=2 {1}',
+  'zootrope:no-line-numbers',
+  'zootrope{1,3-4}',
+  'zootrope-vue{1}',
+  "zootrope [What Ana's to do: wait]",
+  'zootrope[Tab]',
+  'zootrope title="a" showLineNumbers',
+  '{ .zootrope }',
+  '{.zootrope #id}',
+  '{ #id .zootrope .copy title="a b" }',
+  '{zootrope}',
+  '.zootrope',
+  'language-zootrope',
+  'Zootrope',
+])('a fence named “%s” holds sentences', (info) => {
+  const { fences, flawed } = scanFences(`~~~${info}\nana takes /lock\n~~~`, 'markdown');
+  expect([fences, flawed]).toEqual([[{ line: 2, text: 'ana takes /lock', lastLine: 3, before: '' }], []]);
+});
+
+test.each([
+  'js:line-numbers zootrope',
+  'js{2} zootrope',
+  'js {2} zootrope',
+  'js-vue zootrope',
+  'js [Tab] zootrope',
+  'js zootrope[Tab]',
+  'js zootrope{2}',
+  'ts title="x" showLineNumbers zootrope',
+  '{ .js .zootrope }',
+  'js { .zootrope }',
+  'JS Zootrope',
+])('a fence named “%s” holds a design', (info) => {
+  expect(scanFences(`~~~${info}\n${design}\n~~~`, 'markdown')).toMatchObject({
+    fences: [{ isDesign: true }],
+    flawed: [],
+  });
+});
+
+test.each([
+  'js [zootrope]',
+  'js [a zootrope design]',
+  'js title=zootrope',
+  'js title="a zootrope b"',
+  'js /zootrope/',
+  '{ .js #zootrope }',
+])('a fence named “%s” is only code', (info) =>
+  expect(scanFences(`~~~${info}\n${design}\n~~~`, 'markdown')).toEqual({ fences: [], flawed: [] }),
+);
+
+test.each([
   ['zoetrope', 'ana takes /lock', true],
-  ['Zootrope', 'lesson: two-holders', true],
+  ['zoetrope:line-numbers', 'lesson: two-holders', true],
+  ['{ .zotrope }', 'ana takes /lock', true],
+  ['{ .copy .zootrope }', 'ana takes /lock', true],
+  ['zootrope-figure', 'ana takes /lock', true],
+  ['yaml [Tab] zootrope', 'ana takes /lock', true],
+  ['jsx{2} zootrope', design, true],
+  ['js [Tab] title="x" zotrope', design, true],
+  ['{ .zootrope view=stage }', 'ana takes /lock', true],
+  ['sh zootrope', 'npx zootrope check docs', undefined],
   ['zootrope view=stage', 'ana takes /lock', true],
   ['zootrope seed=3', 'ana takes /lock', true],
   ['zootrope knobs="silenceMs=0"', 'lesson: two-holders', true],

@@ -3,28 +3,21 @@ import type { Gap } from '../../text/verdict.ts';
 import type { Block } from './block-scanner.ts';
 import { holdsDesign, holdsSentences } from './code-fence.ts';
 import { bodyOf, scanBlocks, scanStandardBlocks, type PageSyntax } from './markdown.ts';
+import { readOpeningLine, type OpeningLine } from './opening-line.ts';
 import { countLineBreaks } from '../../text/line-breaks.ts';
 
 export type FenceKind = 'text' | 'design';
 
 /** @param info what follows a fence's opening mark. @returns undefined for a fence that isn't ours. */
 export function fenceKind(info: string, content: string): FenceKind | undefined {
-  if (wordsOf(info)[0] === 'zootrope') return 'text';
-  return isCodeFence(info) && holdsDesign(content, isTyped(info)) ? 'design' : undefined;
+  const line = readOpeningLine(info);
+  if (line.language === 'zootrope') return 'text';
+  return isCodeFence(line) && holdsDesign(content, isTyped(line)) ? 'design' : undefined;
 }
 
 /** Whether the fence is named `js zootrope` or `ts zootrope`, whatever it holds. */
-function isCodeFence(info: string): boolean {
-  const [language = '', name] = wordsOf(info);
-  return /^(js|javascript|ts|typescript)$/i.test(language) && name === 'zootrope';
-}
-
-/** A quoted title counts as one word. */
-const wordsOf = (info: string): string[] =>
-  info
-    .replace(/"[^"]*"|'[^']*'/g, '""')
-    .trim()
-    .split(/\s+/);
+const isCodeFence = ({ language, words }: OpeningLine): boolean =>
+  /^(js|javascript|ts|typescript)$/.test(language) && words.includes('zootrope');
 
 /** A `zootrope`, `js zootrope` or `ts zootrope` fence of a Markdown page. */
 export interface Fence {
@@ -42,7 +35,7 @@ export interface Fence {
 }
 
 interface NamedFence {
-  name: string;
+  name: string | undefined;
   kind: FenceKind | undefined;
   flaw: FenceFlaw | undefined;
   fence: Fence;
@@ -65,14 +58,15 @@ function isSameFence(a: NamedFence, b: NamedFence): boolean {
   return a.fence.line - 1 <= b.fence.lastLine && b.fence.line - 1 <= a.fence.lastLine && a.name === b.name;
 }
 
-const isScript = (info: string): boolean => /^\s*([cm]?[jt]sx?|(java|type)script)\b/i.test(info);
-const isTyped = (info: string): boolean => /^\s*([cm]?tsx?|typescript)\b/i.test(info);
+const isScript = ({ language }: OpeningLine): boolean => /^([cm]?[jt]sx?|(java|type)script)$/.test(language);
+const isTyped = ({ language }: OpeningLine): boolean => /^([cm]?tsx?|typescript)$/.test(language);
 
-/** The word that is `zootrope`, or was meant to be. */
-function nameIn(info: string): string {
-  const [language = '', ...others] = wordsOf(info);
-  if (others[0] === 'zootrope' && /^(text|txt|plain|plaintext)$/i.test(language)) return others[0];
-  return isScript(language) ? (others.find((word) => word === 'zootrope') ?? others[0] ?? '') : language;
+const isNearOurName = (word: string): boolean => didYouMean(word, ['zootrope']) !== undefined;
+
+/** The word that is `zootrope`, or was meant to be. Some tools take a file's name after the language, such as zootrope.js. */
+function nameIn({ language, words }: OpeningLine): string | undefined {
+  if (isNearOurName(language) || language.includes('zootrope')) return language;
+  return words.find((word) => /^\w+$/.test(word) && isNearOurName(word));
 }
 
 /** An opening line that doesn't do what its author may have meant. */
@@ -91,27 +85,25 @@ export function fenceFlaw(info: string, content: string, kind: FenceKind | undef
     advice,
     hidesFigure,
   });
-  if (kind === 'text' && settingName.test(info.replaceAll(/"[^"]*"/g, '')))
+  const line = readOpeningLine(info);
+  if (kind === 'text' && settingName.test(line.unquoted))
     return flaw('Settings on this line are ignored.', 'Put them inside the fence, as in "view: stage".');
-  const name = nameIn(info);
-  if (kind || didYouMean(name, ['zootrope']) === undefined) return undefined;
-  // Some tools take a file's name after the language, such as zootrope.js.
-  if (isScript(info) && !/^\w+$/.test(name)) return undefined;
+  if (kind || nameIn(line) === undefined) return undefined;
   const notDrawn = 'This fence is not drawn.';
   if (holdsSentences(content))
     return flaw(
-      isScript(info) ? 'This fence holds sentences, not code.' : notDrawn,
+      isScript(line) ? 'This fence holds sentences, not code.' : notDrawn,
       'Name it "zootrope" to have it checked.',
     );
-  if (holdsDesign(content, isTyped(info)))
-    return flaw(notDrawn, `Name it "${isTyped(info) ? 'ts' : 'js'} zootrope" to have it checked.`);
-  if (isCodeFence(info))
+  if (holdsDesign(content, isTyped(line)))
+    return flaw(notDrawn, `Name it "${isTyped(line) ? 'ts' : 'js'} zootrope" to have it checked.`);
+  if (isCodeFence(line))
     return flaw(
       'This fence is skipped, because it holds no design.',
       'If "zootrope" is its title, write title="zootrope".',
       false,
     );
-  return isScript(info) || name === 'zootrope' ? undefined : flaw(notDrawn, 'Did you mean "zootrope"?', false);
+  return isNearOurName(line.language) ? flaw(notDrawn, 'Did you mean "zootrope"?', false) : undefined;
 }
 
 /** @returns the block, if it is a fence named `zootrope` or nearly so. */
@@ -128,7 +120,7 @@ function ourFence({ type, from, to, firstLine, info, content, markup }: Block): 
   };
   if (kind === 'design') fence.isDesign = true;
   if (countLineBreaks(content) + 1 === to - from) fence.missingMark = markup;
-  return [{ name: nameIn(info), kind, flaw, fence }];
+  return [{ name: nameIn(readOpeningLine(info)), kind, flaw, fence }];
 }
 
 /** @returns the fences of a page that are named `zootrope`, except those in code samples and HTML comments. */
