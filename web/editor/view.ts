@@ -1,0 +1,108 @@
+/** The part of every editor that needs CodeMirror. Only Editor.svelte imports it, and lazily. */
+import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
+import { history, historyKeymap, indentLess, indentMore, isolateHistory, standardKeymap } from '@codemirror/commands';
+import { type Diagnostic, nextDiagnostic, setDiagnostics } from '@codemirror/lint';
+import {
+  Annotation,
+  type ChangeSpec,
+  Compartment,
+  EditorState,
+  type Extension,
+  Prec,
+  type Text,
+  type TransactionSpec,
+} from '@codemirror/state';
+import { EditorView, keymap, type ViewUpdate } from '@codemirror/view';
+import type { EditorProblem } from './problem.ts';
+import { theme } from './theme.ts';
+
+interface ViewOptions {
+  /** What the textarea has held, from first to last, so that Undo goes back through it. */
+  texts: readonly string[];
+  extensions: Extension;
+  isReadOnly: boolean;
+  takesTab: () => boolean;
+  /** Not called for `setText`. */
+  onedit: (update: ViewUpdate) => void;
+  onrun: () => void;
+}
+
+const fromPage = Annotation.define<true>();
+const attributes = new Compartment();
+
+export function createView(parent: HTMLElement, options: ViewOptions): EditorView {
+  const { texts, extensions, isReadOnly, takesTab, onedit, onrun } = options;
+  const run = (): boolean => (onrun(), true);
+  let state = EditorState.create({
+    doc: texts[0]!,
+    extensions: [
+      Prec.highest(keymap.of(['Ctrl-Enter', 'Meta-Enter'].map((key) => ({ key, run })))),
+      extensions,
+      history(),
+      autocompletion({ icons: false }),
+      keymap.of([
+        {
+          key: 'Tab',
+          run: (view) => acceptCompletion(view) || (takesTab() && indent(view)),
+          shift: (view) => takesTab() && indentLess(view),
+        },
+        { key: 'F8', run: nextDiagnostic },
+        ...standardKeymap,
+        ...historyKeymap,
+      ]),
+      EditorState.readOnly.of(isReadOnly),
+      EditorState.tabSize.of(2),
+      EditorView.lineWrapping,
+      attributes.of([]),
+      theme,
+      EditorView.updateListener.of((update) => {
+        if (update.transactions.some((each) => each.docChanged && !each.annotation(fromPage))) onedit(update);
+      }),
+    ],
+  });
+  for (const text of texts.slice(1)) state = state.update(replacement(state, text)).state;
+  return new EditorView({ state, parent });
+}
+
+/** Replaces the text as one step of the history, without taking the focus. */
+export function setText(view: EditorView, text: string): void {
+  if (!view.state.doc.eq(view.state.toText(text))) view.dispatch(replacement(view.state, text));
+}
+
+export function setAttributes(view: EditorView, values: Record<string, string>): void {
+  view.dispatch({ effects: attributes.reconfigure(EditorView.contentAttributes.of(values)) });
+}
+
+export function setProblems(view: EditorView, problems: readonly EditorProblem[]): void {
+  const diagnostics = problems.map((problem) => diagnosticOf(problem, view.state.doc));
+  view.dispatch(setDiagnostics(view.state, diagnostics));
+}
+
+function indent(view: EditorView): boolean {
+  if (!view.state.selection.main.empty) return indentMore(view);
+  view.dispatch(view.state.replaceSelection('  '), { scrollIntoView: true, userEvent: 'input' });
+  return true;
+}
+
+function replacement(state: EditorState, text: string): TransactionSpec {
+  return {
+    changes: changeBetween(state.doc.toString(), state.toText(text).toString()),
+    annotations: [fromPage.of(true), isolateHistory.of('full')],
+  };
+}
+
+/** Leaves the common start and end alone, so that the caret and the scroll position stay where they are. */
+function changeBetween(before: string, after: string): ChangeSpec {
+  const shorter = Math.min(before.length, after.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && before[start] === after[start]) start++;
+  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
+  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
+}
+
+function diagnosticOf({ line, message, columns }: EditorProblem, doc: Text): Diagnostic {
+  // A problem may be about an earlier version of the text, which was longer.
+  const { from, length, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+  const [start, end] = columns ?? [length - text.trimStart().length, length];
+  return { from: from + Math.min(start, length), to: from + Math.min(end, length), severity: 'error', message };
+}
