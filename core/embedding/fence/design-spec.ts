@@ -3,7 +3,7 @@ import { type Diagnostic, diagnosticAt } from '../../authoring/language/parse/di
 import { didYouMean } from '../../text/did-you-mean.ts';
 import { countLineBreaks } from '../../text/line-breaks.ts';
 import { fenceLines, unwrapCode } from '../../text/pasted-code.ts';
-import { type FenceSpec, splitSettings } from './figure-spec.ts';
+import { type FenceSpec, misspeltSetting, splitSettings } from './figure-spec.ts';
 
 /** Whether it declares a participant in JavaScript or TypeScript, which no sentence does. */
 export function resemblesDesign(source: string): boolean {
@@ -20,17 +20,46 @@ export function readDesign(source: string): FenceSpec {
     codeAt = index + line.length;
   }
   const { text, settings, mistakes = [] } = splitSettings(source.slice(0, codeAt));
-  const strays = Object.entries(settings)
-    .filter(([name, { value }]) => (name === 'view' ? value !== 'messages' : name !== 'at' && name !== 'caption'))
-    .map(([name, { line }]) =>
-      diagnosticAt(line, 'invalid-setting', `"${name}" does not apply to a design, which takes "at" and "caption"`),
-    );
+  const strays = straySettings(settings, ['at', 'caption'], 'a design, which takes "at" and "caption"');
   const code = text + source.slice(codeAt);
   return {
     text: code,
     settings,
     mistakes: [...mistakes, ...strays, ...(fenceLines(code).length > 0 ? [] : mistakenCaption(code))],
   };
+}
+
+/** Whether it has a `design:` line above any sentence or code. */
+export function namesDesignFile(source: string): boolean {
+  for (const [line] of source.matchAll(/\S.*/g)) {
+    if (settingIn(line) === 'design') return true;
+    if (!/^(?:#|[a-z]+\s*:)/i.test(line)) return false;
+  }
+  return false;
+}
+
+/** Reads a fence that names a design's file. It has only settings and comments, and its `# title` line is its caption. */
+export function readDesignFence(source: string): FenceSpec {
+  const { text, settings, mistakes = [] } = splitSettings(source);
+  const lines = text.split('\n').map((line, at) => ({ value: line.trim(), line: at + 1 }));
+  const rule = 'a fence with "design" has only settings, since the run and its claims are in the design’s file';
+  const sentences = lines
+    .filter(({ value }) => /^[^#]/.test(value))
+    .map(({ value, line }) => diagnosticAt(line, 'invalid-setting', misspeltSetting(value) ?? rule));
+  const taken = ['design', 'case', 'at', 'caption'];
+  const strays = straySettings(settings, taken, 'a design’s file, which takes "case", "at" and "caption"');
+  const title = lines.find(({ value }) => /^#+\s*[^#\s]/.test(value));
+  return {
+    text,
+    settings: { ...(title && { caption: { ...title, value: title.value.replace(/^#+\s*/, '') } }), ...settings },
+    mistakes: [...mistakes, ...strays, ...sentences],
+  };
+}
+
+function straySettings(settings: FenceSpec['settings'], taken: readonly string[], subject: string): Diagnostic[] {
+  return Object.entries(settings)
+    .filter(([name, { value }]) => (name === 'view' ? value !== 'messages' : !taken.includes(name)))
+    .map(([name, { line }]) => diagnosticAt(line, 'invalid-setting', `"${name}" does not apply to ${subject}`));
 }
 
 /** A `# title`, as a text has, or a misspelt `caption:` above the code would otherwise get only a syntax error. */

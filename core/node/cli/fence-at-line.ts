@@ -42,12 +42,12 @@ export async function fenceAtLine(file: string, options: Options): Promise<Playe
   );
   if (!fence) throw new UsageError(`${name} has no zootrope fence at line ${line}; try ${lines}`);
   const place = { file: name, firstLine: fence.line };
-  return fence.isDesign ? playDesign(fence.text, place) : playFence(fence.text, place, options);
+  return fence.isDesign ? playDesign(fence.text, place, options.page) : playFence(fence.text, place, options);
 }
 
 /** Like a text, it is drawn whether or not its claims hold. @throws {UsageError} */
-export function playDesign(source: string, place: TextLocation): PlayedFence {
-  const design = checkDesign(source);
+export function playDesign(source: string, place: TextLocation, page = place.file): PlayedFence {
+  const design = checkDesign(source, undefined, { page });
   const { sequence, spec, mistake } = design;
   if (!sequence) throw new UsageError(located(mistake!, place));
   printDesignDoubts(design, place);

@@ -15,7 +15,7 @@ import { renderFence } from './render-fence.ts';
  * stamp in every release, however it is drawn.
  */
 export interface PictureStamp {
-  /** A hash of the fence, and of the user's machine that it names. */
+  /** A hash of the fence, and of the user's machine or design that it names. */
   source: string;
   /** How the run ends, without its times and wording. */
   result: string;
@@ -34,19 +34,32 @@ export function stampIn(svg: string): PictureStamp | undefined {
 
 /** @param fence one that has passed its check. @returns what `zootrope figure` draws of it, with a stamp. */
 export async function fencePicture(fence: Fence, page: string, runModules: boolean | undefined): Promise<FencePicture> {
-  const { played, result } = fence.isDesign ? runDesign(fence) : runText(fence, page, runModules);
-  const parts = [fence.text.trim().replace(/[ \t]+$/gm, ''), ...(played.diagram ? partsOf(played.diagram) : [])];
+  const { played, result, code = [] } = fence.isDesign ? runDesign(fence, page) : runText(fence, page, runModules);
+  const texts = [fence.text, ...code].map((text) => text.trim().replace(/[ \t]+$/gm, ''));
+  const parts = [...texts, ...(played.diagram ? partsOf(played.diagram) : [])];
   const source = createHash('sha256').update(parts.join('\n')).digest('hex').slice(0, 16);
   const svg = await renderFence(played, { format: 'svg' });
   return { svg: svg.replace('<svg', `<svg data-zootrope-stamp="${source} ${result}"`), stamp: { source, result } };
 }
 
-function runDesign({ text }: Fence): { played: PlayedFence; result: string } {
-  const { sequence, spec, verdict } = checkDesign(text);
-  return { played: playedDesign(sequence!, spec), result: verdict.status === 'holds' ? 'true' : 'untested' };
+interface FenceRun {
+  played: PlayedFence;
+  result: string;
+  /** The lines of the design's file, if the fence names one. */
+  code?: string[];
 }
 
-function runText({ text }: Fence, page: string, runModules: boolean | undefined) {
+function runDesign({ text }: Fence, page: string): FenceRun {
+  const { sequence, spec, verdict } = checkDesign(text, undefined, { page });
+  return {
+    played: playedDesign(sequence!, spec),
+    result: verdict.status === 'holds' ? 'true' : 'untested',
+    // Git may change line endings.
+    code: spec.settings.design ? spec.text.trim().split(/\r\n?|\n/) : [],
+  };
+}
+
+function runText({ text }: Fence, page: string, runModules: boolean | undefined): FenceRun {
   const spec = readFence(text);
   const checked = checkFigure(spec, { readMachine: machineReader(page, { runModules }) });
   return { played: playedFence(spec, checked), result: resultOf(checked) };

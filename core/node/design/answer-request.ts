@@ -1,6 +1,7 @@
 import type { Design } from '../../authoring/design/design.ts';
 import { designSequence } from '../../authoring/design/diagram/design-sequence.ts';
 import { loadDesign } from '../../authoring/design/load-design.ts';
+import { oneCase } from '../../authoring/design/one-case.ts';
 import { openRealDesign } from '../../authoring/design/real/open-real-design.ts';
 import { realPlanOf } from '../../authoring/design/real/real-plan.ts';
 import { searchDesign } from '../../authoring/design/search/search-design.ts';
@@ -37,7 +38,10 @@ export async function answerRequest(request: DesignRequest): Promise<object> {
     const design = await openDesign(request.code);
     if (request.type === 'plan') return design.cases.map(({ asWritten }) => realPlanOf(asWritten));
     last = { design };
-    return reportDesign(design);
+    const shown = request.caseTitle === undefined ? design : oneCase(design, request.caseTitle);
+    if (shown) return reportDesign(shown);
+    const knownCases = design.cases.flatMap(({ title }) => title ?? []);
+    return { ...mistakeReport({ message: 'There is no such case.' }), knownCases };
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     return mistakeReport(error);

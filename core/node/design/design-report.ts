@@ -21,6 +21,8 @@ export interface DesignReport extends DesignJudgement {
   sequence?: Sequence;
   /** Only for a run on a real ZooKeeper. */
   comparison?: Comparison;
+  /** The titles of its cases. Present only if another case was asked for, which is a mistake. */
+  knownCases?: string[];
 }
 
 export function mistakeReport({ line = 1, message }: { line?: number | undefined; message: string }): DesignReport {
@@ -38,7 +40,7 @@ export function mistakeReport({ line = 1, message }: { line?: number | undefined
 }
 
 export type DesignRequest =
-  | { type: 'run'; code: string }
+  | { type: 'run'; code: string; caseTitle?: string | undefined }
   | { type: 'search'; options: DesignSearchOptions }
   | { type: 'plan'; code: string }
   /** The turns of a real run are numbered from 0. `earlier` is the previous one of the same process. */

@@ -24,8 +24,9 @@ const silenceLimitMs = 60_000;
 
 const callThread = blockingThread(() => startThread('design-thread'), turnLimitMs);
 
-export function runInThread(code: string): DesignReport {
-  const answer = ask({ type: 'run', code }) as DesignReport | Refusal;
+/** @param caseTitle the only case to judge and draw. */
+export function runInThread(code: string, caseTitle?: string): DesignReport {
+  const answer = ask({ type: 'run', code, caseTitle }) as DesignReport | Refusal;
   return 'claims' in answer ? answer : mistakeReport(answer.mistake);
 }
 

@@ -1,6 +1,6 @@
 import { fstatSync } from 'node:fs';
 import { settingIn } from '../../../lessons/kit/element/settings.ts';
-import { resemblesDesign } from '../../embedding/fence/design-spec.ts';
+import { namesDesignFile, resemblesDesign } from '../../embedding/fence/design-spec.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
 import { prepareFor } from '../../authoring/language/index.ts';
 import { parseText } from '../../authoring/language/parse/parse-text.ts';
@@ -19,6 +19,7 @@ export const locationOf = (file: string): TextLocation => ({ file: file === '-' 
 
 /** Decides without running anything. Valid sentences are a text, whatever their file is called. */
 export function isDesign(file: string, content: string): boolean {
+  if (namesDesignFile(content) && fencesIn(content).length === 0) return true;
   if (!/\.[cm]?[jt]s$/i.test(file) && (!resemblesDesign(content) || isTrace(content) || fencesIn(content).length > 0))
     return false;
   return content === '' || parseText(readFence(content).text).diagnostics.length > 0;

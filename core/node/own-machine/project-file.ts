@@ -4,6 +4,7 @@ import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
 
 const projectMarks = ['package.json', 'mkdocs.yml', 'mkdocs.yaml', '.git'];
+const examples = { machine: './order.json', design: './billing.js' };
 
 /**
  * A page may come from someone else, such as a pull request, so it can't name a file elsewhere on the computer that builds it.
@@ -12,12 +13,12 @@ const projectMarks = ['package.json', 'mkdocs.yml', 'mkdocs.yaml', '.git'];
  * @returns the file's real path.
  * @throws {UsageError} unless the path is relative, and leads to a file in the page's project, also through any links.
  */
-export function projectFile(page: string, path: string): string {
+export function projectFile(page: string, path: string, kind: keyof typeof examples = 'machine'): string {
   if (win32.isAbsolute(path) || /^[a-z][a-z\d+.-]*:/i.test(path))
-    throw new UsageError(`"${path}" must be a path relative to the page, such as ./order.json`);
+    throw new UsageError(`"${path}" must be a path relative to the page, such as ${examples[kind]}`);
   const folder = dirname(resolve(page));
   const project = projectOf(folder);
-  const outside = new UsageError(`${path} is outside the project, ${project}; keep the machine's file inside it`);
+  const outside = new UsageError(`${path} is outside the project, ${project}; keep the ${kind}'s file inside it`);
   // Before the disk is asked, so that a page can't find out which other files exist.
   if (!isWithin(project, resolve(folder, path))) throw outside;
   const file = withFileErrors(path, () => realpathSync(resolve(folder, path)));

@@ -1,5 +1,5 @@
-/** What a fence takes as `NAME: VALUE` lines. The element takes them as lines too, and as attributes. */
-export const settingNames = [
+/** What both a fence and the element take as `NAME: VALUE` lines. The element also takes them as attributes. */
+const sharedNames = [
   'lesson',
   'variant',
   'seed',
@@ -12,9 +12,12 @@ export const settingNames = [
   'names',
   'caption',
 ] as const;
+
+/** The last two are only for fences, since the element can't read a file. */
+export const settingNames = [...sharedNames, 'design', 'case'] as const;
 export type FigureSettingName = (typeof settingNames)[number];
 
-export const attributeNames = [...settingNames, 'words', 'href'];
+export const attributeNames = [...sharedNames, 'words', 'href'];
 
 /** @returns the setting on this line, if it has one. No sentence begins like a setting. */
 export function settingIn(line: string): FigureSettingName | undefined {
