@@ -23,9 +23,9 @@ export function incidentSvg(figure: Timeline, { title, lead, height, theme }: Pi
   const inner = svgOf(figure, { width: width - 2 * margin, height, title, nowMs: figure.endMs, theme });
   const all = top + height + margin;
   return (
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${all}" viewBox="0 0 ${width} ${all}">` +
+    `<svg xmlns="http://www.w3.org/2000/svg" direction="ltr" width="${width}" height="${all}" viewBox="0 0 ${width} ${all}">` +
     `<title>${escaped(title)}</title><style>.page{fill:#fbfaf6}.lead{fill:#1d1f23;font:${size}px system-ui,sans-serif}` +
-    `${theme === 'light' ? '' : '@media(prefers-color-scheme:dark){.page{fill:#14161a}.lead{fill:#e9e6df}}'}</style>` +
+    `${theme === 'light' ? '' : '@media screen and (prefers-color-scheme:dark){.page{fill:#14161a}.lead{fill:#e9e6df}}'}</style>` +
     `<rect class="page" width="${width}" height="${all}"/><g class="lead">${text(title, 30, ' font-weight="bold"')}` +
     `${lines.map((line, at) => text(line, 56 + at * lineHeight)).join('')}</g>${inner.replace('<svg ', `<svg x="${margin}" y="${top}" `)}</svg>\n`
   );

@@ -27,9 +27,11 @@ test('a page built with markdown-it has the figure, its verdict and its words, a
     '<title>&#123;&#123; old &#125;&#125; &amp; &lt;img src=x onerror=&quot;alert(1)&quot;&gt;</title>',
   );
   expect(html).toContain('. True. Ana writes the report over Bo’s, at 22 s.</figcaption>');
-  expect(html).toMatch(/<summary>In words<\/summary> <pre [^>]*># &#123;&#123; old .*&#10;expect a late write<\/pre>/);
+  expect(html).toMatch(/>In words<\/summary> <pre [^>]*># &#123;&#123; old .*&#10;expect a late write<\/pre>/);
   expect(html).toContain('<pre><code class="language-js">let a;');
-  expect(html).not.toMatch(/<img|<style|<script(?! async="async" src="data:)|\{|figure[^]* (id|class)="[^]*<\/figure>/);
+  expect(html).not.toMatch(
+    /<img|<style(?!>@media print)|<script(?! async="async" src="data:)|\{|figure[^]* (id|class)="[^]*<\/figure>/,
+  );
 });
 
 test('remark gives the same figure, as elements', () => {

@@ -11,14 +11,15 @@ import { addStepper, nodeOf, stepperStyles } from './stepper.ts';
 const shared = globalThis as { zootropeSteps?: WeakMap<Element, string> };
 
 const styles = `${stepperStyles}
-.ways{display:flex;align-items:center;gap:8px;margin-top:8px;font-size:max(14px,.875em)}
+:host{direction:ltr}
+.ways{display:flex;flex-wrap:wrap;align-items:center;gap:0 8px;margin-top:8px;font-size:max(14px,.875em)}
 button{font:inherit;color:inherit;background:none;border:1px solid #888;border-radius:6px;min-width:72px;min-height:40px;cursor:pointer}
 button[aria-disabled=true]{opacity:.45;cursor:default}
 p{text-align:start;overflow-wrap:anywhere;font-size:max(14px,.875em);line-height:1.45;border-inline-start:2px solid #8888;padding-inline-start:10px}
 .tall{padding:0 8px;background:var(--zootrope-ground,Canvas);color:CanvasText}
 ::slotted(p){display:none!important}
 ::slotted(svg){margin:0!important}
-@media print{.ways{display:none}}`;
+@media print{:host{color-scheme:light}.ways{display:none}.tall{background:none;color:inherit}}`;
 
 function addControls(host: HTMLElement, { nodes, steps, initial }: PackedSteps): void {
   function unpack(index: number): Drawing['children'][number] {

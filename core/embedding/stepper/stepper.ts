@@ -19,9 +19,10 @@ interface StepperOptions {
 export const stepperStyles = `
 .steps p{margin:8px 0;min-height:2lh}
 .steps span{margin-inline-start:8px;font-variant-numeric:tabular-nums}
+@media screen{
 div:has(+.tall){margin-bottom:-160px}
 .tall{position:sticky;bottom:0;margin-top:160px;display:flow-root}
-.tall p{min-height:3lh}`;
+.tall p{min-height:3lh}}`;
 
 /** Puts the picture and its controls at the start of `parent`, which must be in the document, so that they can be measured. */
 export function addStepper(parent: ParentNode, options: StepperOptions): void {
@@ -45,8 +46,12 @@ export function addStepper(parent: ParentNode, options: StepperOptions): void {
     // Tests of released figures find this button by the word “next”.
     next.ariaLabel = isLast ? 'Replay: the first step is next' : null;
     back.ariaDisabled = String(at === 0);
-    footer.classList.toggle('tall', headroom + picture.offsetHeight + footer.offsetHeight > innerHeight * 0.9);
+    measure();
     onShow?.(at, step.text);
+  }
+
+  function measure(): void {
+    footer.classList.toggle('tall', headroom + picture.offsetHeight + footer.offsetHeight > innerHeight * 0.9);
   }
 
   function go(to: number): void {
@@ -65,6 +70,8 @@ export function addStepper(parent: ParentNode, options: StepperOptions): void {
   };
   parent.prepend(picture);
   if (count > 1) picture.after(footer);
+  // A figure in a hidden tab has no height yet. Changing the layout inside the observer could raise an error in the page.
+  new ResizeObserver(() => requestAnimationFrame(measure)).observe(picture);
   show();
 }
 

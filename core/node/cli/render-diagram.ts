@@ -6,8 +6,9 @@ import { mermaidDiagram } from '../../pictures/statechart/static/mermaid-diagram
 import { pageOf } from '../docs/html-page.ts';
 import { placeDiagram } from '../own-machine/place-diagram.ts';
 
-/** A large chart scrolls, since shrinking would make it unreadable. */
-const fullSize = '<style>body { max-width: max-content } svg { width: revert-layer } main { overflow-x: auto }</style>';
+/** A large chart scrolls, since shrinking would make it unreadable. On paper it has to shrink. */
+const fullSize =
+  '<style>@media screen { body { max-width: max-content } svg { width: revert-layer } main { overflow-x: auto } }</style>';
 
 export async function renderDiagram(diagram: Diagram, format: 'svg' | 'html' | 'mermaid'): Promise<string> {
   if (format === 'mermaid') return `${mermaidDiagram(diagram)}\n`;

@@ -72,7 +72,7 @@ test('a search index that strips the tags finds each label as a word', () => {
 });
 
 test('settings stand above the code, which keeps its lines', () => {
-  expect(draw(`caption: Our shop\nat: 1s\n${lastSeat}`)).toContain('<figcaption>Our shop</figcaption>');
+  expect(draw(`caption: Our shop\nat: 1s\n${lastSeat}`)).toContain('<figcaption dir="auto">Our shop</figcaption>');
   expect(() => draw(`caption: Our shop\n${soldTwice}`)).toThrow('page:10: ✗');
   expect(() => draw(`seed: 1\n${lastSeat}`)).toThrow('page:4: "seed" does not apply to a design');
 });

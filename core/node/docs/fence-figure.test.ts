@@ -67,7 +67,9 @@ test.each(Object.entries(builders))('%s stops at whatever is not tested, except 
 });
 
 test('an illustration whose fault misses is drawn, and its caption says so', () => {
-  expect(drawn(missed, { steps: false })).toContain('<figcaption>Not tested. The fault at 60 s hits nothing');
+  expect(drawn(missed, { steps: false })).toContain(
+    '<figcaption dir="auto">Not tested. The fault at 60 s hits nothing',
+  );
 });
 
 test('a figure carries its steps, opens at the chosen moment, and has no buttons until its script runs', () => {
@@ -116,7 +118,7 @@ test('both drawings name the fault beside a long name, and the verdict follows t
     { steps: false },
   );
   for (const drawing of html.split('<svg').slice(1)) expect(drawing).toContain('>frozen for 20 s<');
-  expect(html).toContain('<figcaption>Our outage. Expected: a late write. True.');
+  expect(html).toContain('<figcaption dir="auto">Our outage. Expected: a late write. True.');
 });
 
 test('a storm’s caption leads with the calls that still wait', () => {

@@ -46,7 +46,9 @@ test('every plugin draws JSON from beside the page, without permission', () => {
   remark()(tree, { path: page });
   expect(JSON.stringify(tree)).toContain('"value":"Draft"');
   expect(satteri().code(code, { fileURL: pathToFileURL(page) })!.rawHtml).toContain('>Draft</text>');
-  expect(drawn('machine: ../beside.json\ncaption: An order')).toMatch(/>Beside<\/text>.*<figcaption>An order\./);
+  expect(drawn('machine: ../beside.json\ncaption: An order')).toMatch(
+    />Beside<\/text>.*<figcaption dir="auto">An order\./,
+  );
 });
 
 test('with permission, it draws an export of a module', () => {

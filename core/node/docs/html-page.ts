@@ -13,6 +13,7 @@ export function pageOf(title: string, body: string, timeEm = 4.5): string {
 <title>${escaped(title)}</title>
 <style>
 :root { color-scheme: light dark; --zootrope-ground: light-dark(#fbfaf6, #14161a); background: var(--zootrope-ground); color: light-dark(#1d1f23, #e9e6df) }
+@media print { :root { color-scheme: light } }
 body { max-width: 800px; margin: min(40px, 4vw) auto; padding: 0 16px; font: 17px/1.5 system-ui, sans-serif; overflow-wrap: anywhere }
 h1 { font-size: clamp(1.1em, 5vw, 1.6em); line-height: 1.2 }
 h2 { font-size: 1.1em }

@@ -42,16 +42,24 @@ export const svgMargin = 10;
 /** None is wider than the layout assumes; `system-ui` can be. */
 const faces = "'Segoe UI','Helvetica Neue','Liberation Sans',Arial,sans-serif";
 
+/** A drawing is laid out in advance, so it must not inherit any of a page's styles that move or change a label. */
+export const ownLettering =
+  'direction:ltr;writing-mode:horizontal-tb;letter-spacing:0;word-spacing:0;text-transform:none;text-shadow:none;' +
+  'font-style:normal;font-variant:tabular-nums;font-size-adjust:none;white-space:nowrap;stroke:none';
+
 /**
  * Draws for the pages of a site that isn’t ours: without a style sheet, a class or an id, which could clash with the
  * site’s. Colours follow the page’s `color-scheme`. A screen reader gets the wide drawing, whichever is visible.
  */
 export function svgInPage(drawing: PageDrawing, size: DrawingSize, { title, theme }: InPageOptions): Element {
-  const limit = Math.max(narrowBelow, drawing.minWideColumn ?? 0);
-  const width = size === 'wide' ? `(100% - ${limit - 1}px)*999` : `(${limit}px - 100%)*999`;
+  // Both drawings switch at the same width, so that a column with a fraction of a pixel never shows the two together.
+  const limit = px(Math.max(narrowBelow, drawing.minWideColumn ?? 0) - 0.1);
+  const width = size === 'wide' ? `(100% - ${limit}px)*9999` : `(${limit}px - 100%)*9999`;
   const maxWidth = Math.round(drawing.view.width * 1.25);
   // The full column width or zero, which needs no media query.
-  const style = `display:block;width:clamp(0px,${width},100%);max-width:${maxWidth}px;height:auto`;
+  const room = `width:clamp(0px,${width},100%);min-width:0;max-width:${maxWidth}px;height:auto;max-height:none`;
+  // A page's own border or padding would make the drawing of zero width visible.
+  const style = `display:block;${room};margin-block:0;padding:0;border:0`;
   if (size === 'narrow') return svgElement(drawing, theme, style, { 'aria-hidden': 'true' }, []);
   return svgElement(drawing, theme, style, { role: 'img' }, labelsOf(drawing, title));
 }
@@ -66,8 +74,18 @@ export function svgFile(untitled: PageDrawing, { title, heading, theme }: InPage
     shapes: [...above.shapes, ...untitled.shapes],
   };
   const { width, height } = withMargin(drawing.view);
-  const properties = { xmlns: 'http://www.w3.org/2000/svg', role: 'img', width, height };
-  return svgElement(drawing, theme, `color-scheme:${theme ?? 'light dark'}`, properties, labelsOf(drawing, title));
+  const properties = { xmlns: 'http://www.w3.org/2000/svg', role: 'img', width, height, 'data-figure': 'zootrope' };
+  const head = [...labelsOf(drawing, title), ...(theme ? [] : [printStyle()])];
+  return svgElement(drawing, theme, `color-scheme:${theme ?? 'light dark'}`, properties, head);
+}
+
+/**
+ * Makes every element with `data-figure="zootrope"` print in light colours, which an inline style can't do. A fixed theme has plain
+ * colours, so it stays as it is.
+ * @param rules further rules for print. React would escape quotation marks and `>` in them.
+ */
+export function printStyle(rules = ''): Element {
+  return element('style', {}, `@media print{[data-figure=zootrope]{color-scheme:light!important}${rules} }`);
 }
 
 function labelsOf({ description }: PageDrawing, title: string): Element[] {
@@ -91,7 +109,7 @@ function svgElement(
   labels: readonly Element[],
 ): Element {
   const box = withMargin(view);
-  const font = { 'font-family': faces, 'font-weight': 500, style: `${style};font-variant-numeric:tabular-nums` };
+  const font = { 'font-family': faces, 'font-weight': 500, style: `${style};${ownLettering}` };
   const draw = (shape: Shape): Element =>
     elementOf(shape, (is, look) => ({
       ...paintOf(is, look, theme, rules),

@@ -22,9 +22,9 @@ export function svgOf(timeline: Timeline, { title, description, theme, ...room }
   const { width, height, nowMs } = room;
   const style = theme
     ? `svg{${tokensOf(theme)}}`
-    : `svg{${tokensOf('light')}}@media(prefers-color-scheme:dark){svg{${tokensOf('dark')}}}`;
+    : `svg{${tokensOf('light')}}@media screen and (prefers-color-scheme:dark){svg{${tokensOf('dark')}}}`;
   return (
-    `<svg xmlns="http://www.w3.org/2000/svg" role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">` +
+    `<svg xmlns="http://www.w3.org/2000/svg" role="img" direction="ltr" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">` +
     `<title>${escaped(title)}</title><desc>${escaped(description ?? describeInWords(timeline, nowMs))}</desc>` +
     `<style>${style}${looks}</style>${svgContent(timeline, room)}</svg>`
   );
