@@ -53,7 +53,7 @@ class LongestFirst extends BaseSequencer {
 export const projects = [
   computing('unit', {
     include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
-    exclude: [...shared.exclude, '**/*.{live,long,site}.test.ts', 'e2e/references/**'],
+    exclude: [...shared.exclude, '**/*.{live,long,site,docs}.test.ts', 'e2e/references/**'],
   }),
   // These read what the site's build writes, so only they wait for it.
   computing('unit-site', { include: ['{core,lessons,web,e2e}/**/*.site.test.ts'] }),
@@ -71,6 +71,12 @@ export const projects = [
     exclude: [...shared.exclude, liveLong],
     testTimeout: 1_200_000,
     hookTimeout: 1_200_000,
+  }),
+  // Each builds a small site with a real documentation tool, many times.
+  computing('docs-tools', {
+    include: ['e2e/docs-tools/*/*.docs.test.ts'],
+    testTimeout: 600_000,
+    hookTimeout: 900_000,
   }),
   computing('webkit', { include: [webkit] }),
   waiting('live', 1),

@@ -6,25 +6,33 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 
-const lockFile = join(import.meta.dirname, 'package-lock.json');
-/** A copy of the lock file that was installed from. npm removes it with the folder. */
-const installed = join(import.meta.dirname, 'node_modules/installed-lock.json');
-
-/** @throws when npm cannot install: the tests that asked for this cannot run. */
-export default function install() {
-  const wanted = readFileSync(lockFile, 'utf8');
+/**
+ * @param {string} folder has a package.json and its lock file.
+ * @param {NodeJS.ProcessEnv} env
+ * @throws when npm cannot install: the tests that asked for this cannot run.
+ */
+export function installIn(folder, env = process.env) {
+  const wanted = readFileSync(join(folder, 'package-lock.json'), 'utf8');
+  // A copy of the lock file that was installed from. npm removes it with the folder.
+  const installed = join(folder, 'node_modules/installed-lock.json');
   if (existsSync(installed) && readFileSync(installed, 'utf8') === wanted) return;
-  process.stderr.write('installing the tools of e2e/package.json (about 500 MB, once)\n');
-  // No package here needs its install script, and the engines two of them ask for are newer than the oldest Node we support.
+  const name = relative(join(import.meta.dirname, '..'), folder);
+  process.stderr.write(`installing the tools of ${name}/package.json (up to 500 MB, once)\n`);
+  // No package here needs its install script, and the engines that some ask for are newer than the oldest Node we support.
   const { status } = spawnSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], {
-    cwd: import.meta.dirname,
+    cwd: folder,
+    env,
     shell: process.platform === 'win32',
-    stdio: ['ignore', process.stderr.fd, process.stderr.fd],
+    stdio: ['ignore', 2, 2],
   });
-  if (status !== 0) throw new Error('npm ci failed in e2e/; its message is above');
+  if (status !== 0) throw new Error(`npm ci failed in ${name}/; its message is above`);
   writeFileSync(installed, wanted);
+}
+
+export default function install() {
+  installIn(import.meta.dirname);
 }
 
 if (process.argv[1] === import.meta.filename) install();

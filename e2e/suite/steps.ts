@@ -211,6 +211,14 @@ export const steps: readonly Step[] = [
     after: ['live-long', 'simulations'],
   },
   {
+    name: 'docs-tools',
+    suite: 'all',
+    processors: 'all',
+    ...vitest('docs-tools'),
+    needs: ['site', 'more-packages'],
+    after: ['live-long', 'simulations'],
+  },
+  {
     ...playwright('firefox', '--project firefox'),
     suite: 'all',
     processors: 'all',
