@@ -52,9 +52,7 @@ test('MkDocs gets the page with a figure in place of the fence', needs(python), 
   expect([status, stderr]).toEqual([0, '']);
   const [before, figure, after] = stdout.split(/( {4}<figure .*<\/figure>\n)/);
   expect([before, after]).toEqual(['# Locks\n\n1. Two holders:\n\n', '\n\n    As it was.\n']);
-  expect(figure).toContain(
-    '<figcaption dir="auto">Expected: a late write. True. Ana writes the report over Bo’s, at 22 s.</figcaption>',
-  );
+  expect(figure).toContain('<figcaption dir="auto">Ana writes the report over Bo’s, at 22 s.</figcaption>');
 });
 
 test(

@@ -240,10 +240,10 @@ test('a text in the element is a run, and a mistake in it is a sentence', async 
   const classic = '<script src="/embed/zootrope-figure.js"></script>';
   const site = await open(page, `${classic}<zootrope-figure caption="March"><pre>${text}</pre></zootrope-figure>`);
   const figure = page.getByRole('figure', { name: 'March' });
-  await expect(figure.getByText('True. Ana writes the report over Bo’s, at 22 s.')).toBeVisible();
+  await expect(figure.getByText('Ana writes the report over Bo’s, at 22 s.', { exact: true })).toBeVisible();
   await expect(figure.getByText('March')).toBeVisible();
   await figure.getByRole('button', { name: 'Back' }).click();
-  await expect(figure.getByText('True.')).toBeHidden();
+  await expect(figure.getByText('Ana writes the report over Bo’s, at 22 s.', { exact: true })).toBeHidden();
   await page.locator('zootrope-figure').evaluate((element) => (element.textContent = 'ana grabs /lock'));
   await expect(page.getByText('line 1: “ana grabs /lock” isn’t understood. Try: ana takes /lock')).toBeVisible();
   // … beside the text itself.

@@ -1,4 +1,4 @@
-import { checkText, provenRun, textCaption } from '../../core/embedding/fence/check-text.ts';
+import { checkText, publishedRun, textCaption } from '../../core/embedding/fence/check-text.ts';
 import type { CaptionedView, ViewOrder } from './captioned-view.ts';
 import { loadView, withSpec } from './load-view.ts';
 import { reportProblems } from './report-problems.ts';
@@ -8,7 +8,7 @@ export function textView(order: ViewOrder): Promise<CaptionedView> {
   return withSpec(order, async (spec) => {
     const proof = checkText(spec, {});
     reportProblems(proof.played);
-    const view = await loadView(spec, provenRun(proof), order);
+    const view = await loadView(spec, publishedRun(proof), order);
     return { ...view, caption: textCaption(spec, proof, view.title) };
   });
 }

@@ -9,7 +9,7 @@ const text = `ana and bo take /report-lock, work 4.5 s, write the report
 test('a text stops at its events, and ends with its verdict', () => {
   const { stops, at, title, caption, figure } = written(text, read({}));
   expect(stops.length).toBeGreaterThan(2);
-  expect(stops[at]).toEqual({ atMs: figure.endMs, text: 'True. Ana writes the report over Bo’s, at 22 s.' });
+  expect(stops[at]).toEqual({ atMs: figure.endMs, text: 'Ana writes the report over Bo’s, at 22 s.' });
   expect([title, caption]).toEqual([stops[at]!.text, undefined]);
   expect(written(`# Late\n${text}`, read({}))).toMatchObject({ title: 'Late', caption: 'Late' });
   expect(written(text, read({ caption: 'Our outage', at: '12s' }))).toMatchObject({

@@ -1,5 +1,5 @@
 import { run } from '../../core/authoring/language/index.ts';
-import { headlineOf } from '../../core/authoring/language/judge/verdict.ts';
+import { headlineOf, plainHeadline } from '../../core/authoring/language/judge/verdict.ts';
 import { readSeed } from '../../lessons/kit/choose.ts';
 import { type AttributeReader, textStops } from '../../lessons/kit/element/attributes.ts';
 import type { EmbeddedFigure } from './figure.ts';
@@ -12,7 +12,7 @@ import { reportProblems } from './report-problems.ts';
 export function written(text: string, read: AttributeReader): EmbeddedFigure {
   const played = run(text, { seed: readSeed(read('seed') || '7') });
   reportProblems(played);
-  const { says } = headlineOf(played)!;
+  const says = plainHeadline(headlineOf(played)!);
   const figure = played.figure!;
   const caption = read('caption') ?? played.script.title;
   return {

@@ -1,5 +1,6 @@
 import { readSeed } from '../../../lessons/kit/choose.ts';
 import type { Diagnostic } from '../../authoring/language/parse/diagnostic.ts';
+import { type TextHeadline, plainHeadline } from '../../authoring/language/judge/verdict.ts';
 import { parseText } from '../../authoring/language/parse/parse-text.ts';
 import { resemblesDesign } from './design-spec.ts';
 import {
@@ -48,12 +49,28 @@ export function provenRun({ played }: Proof): ResolvedRun | undefined {
   return shown && { ...shown, title: played.script.title ?? shown.lead };
 }
 
-/** @returns the figure's title, what was expected, and the verdict. @param viewTitle is used for a machine alone. */
+/** As `provenRun`, for a figure in somebody's page, whose title says what happened and not that an expectation is true. */
+export function publishedRun(proof: Proof): ResolvedRun | undefined {
+  const run = provenRun(proof);
+  const { played, headline } = proof;
+  return run && headline?.verdict?.status === 'holds'
+    ? { ...run, title: played.script.title ?? plainHeadline(headline) }
+    : run;
+}
+
+/** @returns the figure's title, and what happened. @param viewTitle is used for a machine alone. */
 export function textCaption(spec: FenceSpec, proof: Proof, viewTitle: string | undefined): string {
-  const { played, expected } = proof;
+  const { played, expected, headline } = proof;
   const title = played.script.title ?? (played.figure ? undefined : viewTitle);
-  // The verdict's “True.” answers these, so nothing may come between them.
+  if (headline?.verdict?.status === 'holds') return captionFrom(spec, title, ...findingsOf(expected, headline));
+  // A false or untested expectation is named, since “Not true.” would otherwise answer nothing.
   const claims = expected.map(({ text }) => text.replace(/^expect:?\s+|\.$/gi, ''));
   const expectation = claims.length > 0 ? `Expected: ${claims.join('; ')}.` : undefined;
-  return captionFrom(spec, title, expectation, proof.headline?.says);
+  return captionFrom(spec, title, expectation, headline?.says);
+}
+
+/** @returns what each expectation found, in the author's order. The headline stands for the one that it is about. */
+function findingsOf(expected: Proof['expected'], headline: TextHeadline): string[] {
+  const main = plainHeadline(headline);
+  return [...new Set([...expected.map(({ says }) => (main.includes(says) ? main : says)), main])];
 }

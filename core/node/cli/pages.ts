@@ -168,7 +168,9 @@ function checkPage(
   const checked = figures.map((figure, at): Checked | PageDesign => {
     if ('attributes' in figure || !figure.isDesign) return withoutTrace(check(figure, at));
     show(`${file}:${figure.line}`, at / figures.length);
-    const { mistake, verdict, claims, findings, gaps, warnings, evidence } = checkDesign(figure.text);
+    const { mistake, verdict, claims, findings, gaps, warnings, evidence } = checkDesign(figure.text, undefined, {
+      page: file,
+    });
     const design = { mistake, verdict, claims, findings, gaps, warnings, evidence, logs: [] };
     return {
       file,

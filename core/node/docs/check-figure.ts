@@ -1,4 +1,4 @@
-import { checkText, provenRun, textCaption, withoutRun } from '../../embedding/fence/check-text.ts';
+import { checkText, provenRun, publishedRun, textCaption, withoutRun } from '../../embedding/fence/check-text.ts';
 import { readEndingSettings } from '../../embedding/fence/ending-settings.ts';
 import { captionFrom, type FenceSpec, SettingError } from '../../embedding/fence/figure-spec.ts';
 import { figureView, ownMachineOf } from '../../embedding/fence/figure-view.ts';
@@ -56,7 +56,8 @@ export function checkFigure(
     const ownMachine = ownMachineOf(spec, !lesson && !played.figure, readMachine);
     if (ownMachine) return { ...checked, ownMachine };
     const run = lesson?.run ?? provenRun(checked);
-    return { ...checked, run, view: figureView(spec, (request) => staticView(run, { ...request, theme })) };
+    const shown = lesson?.run ?? publishedRun(checked);
+    return { ...checked, run, view: figureView(spec, (request) => staticView(shown, { ...request, theme })) };
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
     return withoutRun(spec, [diagnosticAt(error.line, 'invalid-setting', error.message)]);

@@ -118,7 +118,7 @@ test('both drawings name the fault beside a long name, and the verdict follows t
     { steps: false },
   );
   for (const drawing of html.split('<svg').slice(1)) expect(drawing).toContain('>frozen for 20 s<');
-  expect(html).toContain('<figcaption dir="auto">Our outage. Expected: a late write. True.');
+  expect(html).toContain('<figcaption dir="auto">Our outage. Ana writes the report over Bo’s, at 22 s.</figcaption>');
 });
 
 test('a storm’s caption leads with the calls that still wait', () => {

@@ -35,7 +35,7 @@ test('in the pages of a VitePress site, a figure and a frame: they step, and fol
   await expect(host.getByRole('heading', { level: 1 })).toContainText('What a lock does not protect');
   // A fence of sentences, drawn when the site was built.
   await expect(host.getByRole('img', { name: '{{ old }} numbers & <b>new</b> ones' })).toBeVisible();
-  await expect(host.getByText('True. Ana writes the report over Bo’s, at 22 s.')).toBeVisible();
+  await expect(host.locator('figcaption', { hasText: 'Ana writes the report over Bo’s, at 22 s.' })).toBeVisible();
   const steps = host.getByRole('group', { name: 'Steps' }).first();
   await steps.getByRole('button', { name: 'Back' }).press('Home');
   await steps.getByRole('button', { name: 'Next' }).click();

@@ -32,6 +32,8 @@ interface Remark extends Pick<TextHeadline, 'says' | 'offer'> {
   isWell?: boolean;
 }
 
+const byLuck = 'Only by luck.';
+
 const faultCodes: readonly Untested['code'][] = ['fault-hits-nothing', 'fault-never-comes'];
 
 /** @returns a verdict for each `expect`, in order. After a fault that missed, none holds: the run isn't the one that the text describes. */
@@ -77,12 +79,18 @@ export function headlineOf(played: JudgedScript, coverage = coverageOf(played)):
     judged.find(({ hasWarning }) => hasWarning) ??
     judged.find(({ atMs }) => atMs !== undefined) ??
     judged[0]!;
-  const lead = shown.isClose ? 'Only by luck.' : shown.hasWarning ? 'Only technically.' : 'True.';
+  const lead = shown.isClose ? byLuck : shown.hasWarning ? 'Only technically.' : 'True.';
   const hidden = lead === 'True.' && warning !== undefined ? [warning] : [];
   return {
     verdict: holdsUnless([], shown.says, [...hidden, ...(verdict.status === 'holds' ? verdict.caveats : [])]),
     ...answer(lead, shown.says, hidden, close(), caveats),
   };
+}
+
+/** The headline for the readers of a published figure. They haven't seen the expectation, so a true one gets no answer. */
+export function plainHeadline({ verdict, says, lead, detail = says }: TextHeadline): string {
+  if (verdict?.status !== 'holds') return says;
+  return lead === byLuck ? `${detail} That is only luck.` : detail;
 }
 
 function answer(lead: string, ...sentences: (string | string[])[]): TextHeadline {
