@@ -131,7 +131,9 @@ function falseBeliefsOf(beliefs: readonly Period[], holders: readonly Period[]):
   });
 }
 
-function isStoppedAt({ freezes, killed, isPrompt }: Life, ms: number): boolean {
+/** Whether the process was frozen or dead at a moment, and its recording shows that it had sent nothing for a whole timeout. */
+function isSilentAt({ freezes, killed, isPrompt, recordedSendsMs }: Life, ms: number): boolean {
+  if (recordedSendsMs.some((sentMs) => ms - sessionTimeoutMs < sentMs && sentMs < ms)) return false;
   if (killed && isPrompt && killed[1] < ms && ms < killed[0] + sessionTimeoutMs) return true;
   return freezes.some(({ fromMs, toMs }) => fromMs < ms && ms < toMs);
 }
@@ -148,7 +150,7 @@ function expiriesOf(truth: Truth, path: string): Fact[] {
     const latestMs = isOfThisLock ? Math.max(...taken.map(({ deleted }) => deleted![1])) : Infinity;
     const isEvident = (life: Life) =>
       life.log.some((entry) => entry.session === id && certainty(life, entry) === 'certain') ||
-      (life.name === name && isStoppedAt(life, expiredMs));
+      (life.name === name && isSilentAt(life, expiredMs));
     const isLetGo = ({ job, type, at }: LogEntry) =>
       job === path && (type === 'stops' || type === 'givesUp') && at[1] > taken[0]!.created[0] && at[0] < expiredMs;
     const isPlain =
@@ -220,21 +222,16 @@ function faultsOf(life: Life): Fact[] {
   const silences = beats.slice(1).flatMap((toMs, at): Fact[] => {
     const fromMs = beats[at]!;
     if (toMs - fromMs < beatMs) return [];
-    const isLong = freezes.some(
-      (stop) => stop.toMs - stop.fromMs > longFreezeMs && fromMs < stop.toMs && stop.toMs <= toMs,
-    );
-    const from: Bracket = [(beats[at - 1] ?? 0) - beatMs, toMs];
-    const stop = freezes.find((each) => fromMs < each.toMs && each.toMs <= toMs);
-    const to: Bracket = [isLong ? stop!.toMs : fromMs, beats[at + 2] ?? Infinity];
-    return [
-      {
-        kind: 'freeze',
-        what: [name],
-        from: isLong ? [from[0], stop!.fromMs + beatMs] : from,
-        to,
-        is: isLong ? 'certain' : 'possible',
-      },
-    ];
+    const [earliestMs, latestMs] = [(beats[at - 1] ?? 0) - beatMs, beats[at + 2] ?? Infinity];
+    const freeze = { kind: 'freeze', what: [name] };
+    const possible: Fact = { ...freeze, from: [earliestMs, toMs], to: [fromMs, latestMs], is: 'possible' };
+    // Between two stops, a process may run for too short a time to log a beat.
+    const stops = freezes.filter((stop) => fromMs < stop.toMs && stop.toMs <= toMs);
+    if (stops.length === 0) return [possible];
+    return stops.map((stop): Fact => {
+      if (stop.toMs - stop.fromMs <= longFreezeMs) return possible;
+      return { ...freeze, from: [earliestMs, stop.fromMs + beatMs], to: [stop.toMs, latestMs], is: 'certain' };
+    });
   });
   return killed
     ? [

@@ -197,7 +197,9 @@ function lifeOf({ child: _, exited: __, ...life }: Running, logs: string, record
   });
   const lines = linesIn<Line>(recordings, life.pid);
   const isPrompt = lines.some((line) => line.kind === 'process' && line.isPrompt);
-  return { ...life, log, isPrompt, recordedUntilMs: Math.max(0, ...lines.map(({ at }) => at)) };
+  const sends = lines.filter((line) => line.kind === 'step' && line.effects.some(({ type }) => type === 'send'));
+  const recordedUntilMs = Math.max(0, ...lines.map(({ at }) => at));
+  return { ...life, log, isPrompt, recordedUntilMs, recordedSendsMs: sends.map(({ at }) => at) };
 }
 
 /** @returns the whole lines of a process's files. */

@@ -29,6 +29,8 @@ export interface Life extends Replica {
   killed?: Bracket;
   /** The time of the last line in its recording. A killed process takes the later lines with it. */
   recordedUntilMs: number;
+  /** When its recording has a message to ZooKeeper. The line is written first, so a freeze can keep the message itself from leaving. */
+  recordedSendsMs: number[];
   /** Whether its recorder wrote each line at once. */
   isPrompt: boolean;
 }
