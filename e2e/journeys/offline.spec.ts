@@ -1,11 +1,12 @@
 /** The real service worker and its page script, over a site of a few files. `site.spec.ts` takes the whole site offline. */
-import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import type { Server } from 'node:http';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
 import { build } from 'rolldown';
-import { serveSite } from '../../core/node/cli/command-site.ts';
+import { answerWithFile } from '../../core/node/wire/site-files.ts';
 import { addOfflineCache } from '../../web/build/offline.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -13,10 +14,14 @@ test.use({ serviceWorkers: 'allow' });
 let server: Server;
 let origin: string;
 let requests: string[];
+let answer: RequestListener;
 const hosted = (path: string) => test.info().outputPath(`host${path}`);
 
 test.beforeEach(async () => {
-  server = await serveSite(hosted('/'), '127.0.0.1', 0);
+  const folder = hosted('/');
+  answer = (request, response) => void answerWithFile(resolve(folder), request, response);
+  server = createServer((request, response) => answer(request, response));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   requests = [];
   server.on('request', ({ url }) => requests.push(url!));
@@ -40,7 +45,7 @@ async function deploy(path: string, version: string): Promise<void> {
   const folder = test.info().outputPath('build');
   rmSync(folder, { recursive: true, force: true });
   write(folder, {
-    'index.html': `<head><title>${version}</title></head>
+    'index.html': `<head><title>${version}</title><script src="./assets/entry-${version}.js"></script></head>
       <p><span aria-live="polite"></span> <span class="percent"></span></p>
       <script type="module">
         import './assets/main.js';
@@ -50,6 +55,7 @@ async function deploy(path: string, version: string): Promise<void> {
       </script>`,
     [`assets/worker-${version}.js`]: `onmessage = () => import('./lazy-${version}.js').then((lazy) => lazy.default, String).then(postMessage)`,
     [`assets/lazy-${version}.js`]: `export default '${version}'`,
+    [`assets/entry-${version}.js`]: '',
     'assets/unchanged.js': '',
     'embed/data.json': `"${version}"`,
   });
@@ -158,6 +164,61 @@ test('an open tab keeps its build through two deployments, while new pages get t
   await oldTab.close();
   await expectToKeep(page, '/', ['/assets/lazy-three.js']);
   expect(requests.filter((path) => path.includes('unchanged'))).toHaveLength(1);
+});
+
+const failures: Record<string, RequestListener> = {
+  'is silent': () => {},
+  'answers 502': (_, response) => response.writeHead(502).end('Bad Gateway'),
+  'stalls in the middle of a page': ({ url }, response) => url === '/' && response.writeHead(200).write('<head>'),
+};
+for (const [how, failure] of Object.entries(failures))
+  test(`a saved site opens when its host ${how}`, async ({ page }) => {
+    await deploy('/', 'one');
+    await visit(page, '/');
+    answer = failure;
+    await visit(page, '/');
+    await expectVersion(page, 'one');
+  });
+
+test('a host that asks for a login is not bypassed', async ({ page }) => {
+  await deploy('/', 'one');
+  await visit(page, '/');
+  answer = ({ url }, response) =>
+    url === '/' ? response.writeHead(302, { location: '/login' }).end() : response.end('Please log in.');
+  await page.goto(origin);
+  await expect(page.locator('body')).toHaveText('Please log in.');
+});
+
+/** Like GitHub Pages, it lets the browser keep every file for ten minutes. @param kept what a CDN in front of it has stored, by URL. */
+function cachingHost(kept?: Map<string, Buffer>): RequestListener {
+  return ({ url }, response) => {
+    const path = new URL(url!, origin).pathname.replace(/\/$/, '/index.html');
+    const body = kept?.get(url!) ?? (existsSync(hosted(path)) ? readFileSync(hosted(path)) : undefined);
+    if (!body) return void response.writeHead(404).end();
+    if (!/assets|offline/.test(path)) kept?.set(url!, body);
+    const type = path.endsWith('.html') ? 'text/html' : 'text/javascript';
+    response.writeHead(200, { 'cache-control': 'max-age=600', 'content-type': type }).end(body);
+  };
+}
+
+test('after a deployment, the next page is the new one although the browser may keep the old', async ({ page }) => {
+  answer = cachingHost();
+  await deploy('/', 'one');
+  await visit(page, '/');
+  await page.goto('about:blank');
+  await deploy('/', 'two');
+  await page.goto(origin);
+  await expectVersion(page, 'two');
+});
+
+test('after a deployment, a CDN’s copy of the old page gives way to the saved new one', async ({ page }) => {
+  answer = cachingHost(new Map());
+  await deploy('/', 'one');
+  await visit(page, '/');
+  await deploy('/', 'two');
+  await expectToKeep(page, '/?not-in-the-cdn', ['/assets/lazy-two.js']);
+  await visit(page, '/');
+  await expectVersion(page, 'two');
 });
 
 test('the next visit resumes a failed download, and restores a lost cache', async ({ page }) => {

@@ -1,20 +1,12 @@
 /**
- * The service worker. Pages come from the network if there is one, so a reader gets a new build at once. Each page then names
+ * The service worker. Pages come from the host if it answers, so a reader gets a new build at once. Each page then names
  * its build, and gets that build's files for as long as it is open.
  */
 import { isEmbedUrl, type Visit } from '../protocol.ts';
-import {
-  cacheOfTab,
-  currentCache,
-  deleteUnusedBuilds,
-  findIn,
-  findInAnyBuild,
-  forgetClosedTabs,
-  openTabs,
-  rememberTab,
-} from './builds.ts';
+import { deleteUnusedBuilds, forgetClosedTabs, openTabs, rememberTab } from './builds.ts';
+import { loadFile, loadPage } from './load.ts';
 import { report, save } from './save.ts';
-import { build, fileAt, hasHashedName, pageAt } from './site.ts';
+import { build, fileAt, pageAt } from './site.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -27,11 +19,11 @@ self.addEventListener('message', (event) => {
 });
 
 self.addEventListener('fetch', (event) => {
-  const { request, clientId } = event;
+  const { request, clientId, resultingClientId } = event;
   const isPage = request.mode === 'navigate';
   const file = isPage ? pageAt(request.url) : fileAt(request.url);
   if (request.method !== 'GET' || !file) return;
-  event.respondWith(isPage ? loadPage(request, file) : loadFile(request, file, clientId));
+  event.respondWith(isPage ? loadPage(request, file, resultingClientId) : loadFile(request, file, clientId));
 });
 
 /** If this fails, the previous worker stays, and the browser tries again at the next visit. */
@@ -54,18 +46,4 @@ async function onVisit(clientId: string, visit: Visit): Promise<void> {
   await save();
   await deleteUnusedBuilds();
   report({ is: 'ready' });
-}
-
-function loadPage(request: Request, file: string): Promise<Response> {
-  return fetch(request).catch(async () => (await findIn(currentCache, file)) ?? Response.error());
-}
-
-async function loadFile(request: Request, file: string, clientId: string): Promise<Response> {
-  if (hasHashedName(file)) return (await findInAnyBuild(file)) ?? fetch(request);
-  const cacheName = await cacheOfTab(clientId);
-  const saved = cacheName && (await findIn(cacheName, file));
-  if (saved) return saved;
-  // The page has only just loaded, or its build isn't saved yet. Either way, the host has the matching file.
-  const response = await fetch(request).catch(() => Response.error());
-  return response.ok ? response : ((await findInAnyBuild(file)) ?? response);
 }

@@ -53,7 +53,10 @@ async function missingFiles(): Promise<string[]> {
 }
 
 async function download(file: string): Promise<Response> {
-  const response = await fetch(site + file, { priority: 'low', cache: hasHashedName(file) ? 'default' : 'no-cache' });
+  // The query gets past a CDN that still holds the file of an earlier build.
+  const response = await (hasHashedName(file)
+    ? fetch(site + file, { priority: 'low' })
+    : fetch(`${site}${file}?build=${build}`, { priority: 'low', cache: 'no-cache' }));
   if (!response.ok) throw new Error(`${file}: status ${response.status}`);
   if (await isWrongPage(file, response)) throw new Error(`${file}: the host sent a different page`);
   // Browsers reject a redirected response for a navigation, but accept a copy.
