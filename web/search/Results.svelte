@@ -20,8 +20,11 @@
   const search = createSearch(entries);
   const kind = $derived(queryKind(text));
   let answer = $state.raw<LogAnswer>();
+  /** A line that only looks like a sentence of a run, such as “my service calls the API 3 times”, is searched for as well. */
+  let hasMistake = $state(false);
+  const isRun = $derived(kind === 'run' && (!hasMistake || text.includes('\n')));
   const ranked = $derived.by(() => {
-    if (text.length < 2 || kind === 'run') return { entries: [], fits: false };
+    if (text.length < 2 || isRun) return { entries: [], fits: false };
     return searchManual ? mergeResults(search(text), searchManual(text), isInManual()) : search(text);
   });
   const fits = $derived(ranked.fits || (answer !== undefined && answer.lessons.length > 0));
@@ -45,7 +48,7 @@
 <div role="status">
   {#if answer?.says !== undefined}<p class="meaning">{answer.says}</p>{/if}
   {#if answer?.errors}<QuotedErrors {...answer.errors} />{/if}
-  {#if found.length > 0 && !fits && !answer?.isDiagnosis}
+  {#if found.length > 0 && !fits && !answer?.isDiagnosis && kind !== 'run'}
     <p>{isInManual() ? 'Nothing' : 'No lesson'} fits this closely. These share some of its words:</p>
   {:else if found.length > 0}
     <p class="unseen">{found.length} found</p>
@@ -54,8 +57,11 @@
   {/if}
 </div>
 {#if kind === 'run'}
-  {#await import('./TextRun.svelte') then { default: TextRun }}<div class="found"><TextRun {text} /></div>{/await}
-{:else if found.length > 0}
+  {#await import('./TextRun.svelte') then { default: TextRun }}
+    <div class="found"><TextRun {text} onread={(isValid) => (hasMistake = !isValid)} /></div>
+  {/await}
+{/if}
+{#if found.length > 0}
   <ol class="found" aria-label="Found">
     {#each found as { title, question, place, href, thumbnail } (href)}
       <li>

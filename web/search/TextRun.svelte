@@ -6,7 +6,11 @@
   import type { TextAnswer } from '../pages/write/first-answer.ts';
   import { ask, createWorker, failureMessage } from '../worker.ts';
 
-  const { text }: { text: string } = $props();
+  interface Props {
+    text: string;
+    onread: (isValid: boolean) => void;
+  }
+  const { text, onread }: Props = $props();
   let answer = $state.raw<TextAnswer>();
   let failure = $state('');
   const worker = createWorker<string, Partial<TextAnswer>>(
@@ -18,8 +22,11 @@
   async function run(source: string): Promise<void> {
     try {
       // Later replies only add suggestions, which aren't shown here.
-      for await (const reply of ask(worker, source))
-        if (reply.diagnostics) [answer, failure] = [reply as TextAnswer, ''];
+      for await (const reply of ask(worker, source)) {
+        if (!reply.diagnostics) continue;
+        [answer, failure] = [reply as TextAnswer, ''];
+        onread(reply.diagnostics.length === 0);
+      }
     } catch (error) {
       [answer, failure] = [undefined, failureMessage(error)];
     }

@@ -1,6 +1,5 @@
 import { flushSync, mount } from 'svelte';
 import type { ManualSearch } from './merge-results.ts';
-import { queryKind } from './query-kind.ts';
 import Results from './Results.svelte';
 
 /** @returns a function that shows the results for a query at once, and resolves when the manual's sections are among them. */
@@ -11,7 +10,7 @@ export function mountResults(target: HTMLElement, hasPictures: boolean): (text: 
   return async (text) => {
     props.text = text.trim();
     flushSync();
-    if (props.text === '' || queryKind(props.text) === 'run') return;
+    if (props.text === '') return;
     // If the sections can't be loaded, the lessons and topics are still found.
     props.searchManual = await (loading ??= loadManualSearch().catch(() => undefined));
     flushSync();

@@ -129,6 +129,9 @@ test.each([
   ['freeze my service', /^manual-testing-faults/],
   ['totalCalls', /#retrypolicy$/],
   ['retryOn', /#retrypolicy$/],
+  ['how do I embed a lesson', /^manual-embedding-lessons/],
+  ['port already in use', /^manual-command-line-host-the-site/],
+  ['EADDRINUSE', /^manual-command-line-host-the-site/],
   ['tryTimeoutMs', /#retrypolicy$/],
   ['npx zootrope break', /^manual-reference-commands-break$/],
   ['connect()', /^manual-reference-client.*#connect$/],
@@ -198,7 +201,9 @@ test.each(['', 'the', '?!', 'xqzzyk'])('“%s” finds nothing', (query) => {
 
 test('every example of the page for sentences is taken for a run, and no query is', () => {
   expect(exampleTexts.filter(({ text }) => queryKind(text) !== 'run')).toEqual([]);
-  const typed = [...Object.values(queries).flat(), 'failover takes 30 s', 'customer pays twice', 'api calls take 5 s'];
+  const questions = ['My service calls the API 3 times, how do I test that?', 'why does ana take /lock twice'];
+  const symptoms = ['failover takes 30 s', 'customer pays twice', 'api calls take 5 s'];
+  const typed = [...Object.values(queries).flat(), ...symptoms, ...questions];
   expect(typed.filter((query) => queryKind(query) === 'run')).toEqual([]);
 });
 

@@ -11,6 +11,8 @@ const keywords: Readonly<Record<string, string>> = {
   'manual-changelog': 'what is new, what changed, release notes',
   'manual-start-install': 'install, installation, npm, npx, getting started',
   'manual-embedding': 'embed, docs, documentation, blog, slides, wiki, iframe, web component',
+  'manual-embedding-lessons': 'embed a lesson',
+  'manual-command-line-host-the-site': 'port or address already in use, EADDRINUSE',
   'manual-command-line': 'CLI, terminal',
   'manual-reference-element': 'zootrope-figure',
   'manual-reference-commands-exit-status': 'exit code, return code',
