@@ -75,6 +75,10 @@ for (const { id, believed, fault, levels, fixes, cure, blame, rule } of fallacie
     await expect(item.getByText(rule)).toBeVisible();
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
     if (id === 'latency') expect(await violations(page)).toEqual([]);
+
+    await page.reload();
+    await expect(item.getByText(rule)).toBeVisible();
+    await expect(item.getByRole('insertion')).toHaveText(fixes.at(-1)!.text);
   });
 
 test('on a phone, controls that are used before the script has loaded take effect', async ({ page }) => {

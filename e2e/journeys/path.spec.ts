@@ -16,6 +16,8 @@ test('a part ends with a checklist to copy, and a design to break', async ({ pag
   await page.goto('idempotency.html#99');
   await page.getByRole('link', { name: 'Next: Retries: the rules' }).click();
   await page.getByRole('checkbox', { name: 'Every try has its own timeout' }).check();
+  await page.reload();
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
   await page.getByRole('button', { name: 'Copy as Markdown' }).click();
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(

@@ -44,6 +44,8 @@ export interface Fallacy {
   sourceLesson?: string;
   /** Only a lesson that teaches the cure. */
   lesson?: string;
+  /** For a fallacy whose cure no lesson teaches: a lesson in which the same kind of harm happens. */
+  relatedLesson?: string;
   terms: readonly TermId[];
 }
 
@@ -99,6 +101,7 @@ export const fallacies: readonly Fallacy[] = [
       'One trip remains, and you can batch only lookups that don’t depend on each other. A local cache on top saves that trip too, but its prices can be stale.',
     source: `The idea of a local cache comes from an article, “${sourceTitle}”. Its version has a bug that ours leaves out: when Redis is slow, it asks another store and never keeps the answer, so the cache doesn’t fill.`,
     sourceLesson: 'latency-aware-cache',
+    relatedLesson: 'latency-aware-cache',
     terms: ['stale'],
   },
   {
@@ -122,6 +125,7 @@ export const fallacies: readonly Fallacy[] = [
     limits:
       'Here 2% of the rows change each second, and gzip halves the bytes. A receiver that misses a change needs a full copy again.',
     proof: 'harm in as-written at 1500; not harm in gzip at 1500; harm in gzip at 2500',
+    relatedLesson: 'kazoo-retry',
     terms: ['throttle', 'bulkhead'],
   },
   {
@@ -186,6 +190,7 @@ export const fallacies: readonly Fallacy[] = [
     limits:
       'Ana counts from when she sent the last request that ZooKeeper acknowledged, and not from when she noticed the silence. The cap is the servers’ maxSessionTimeout, and Java’s client reports the grant in getSessionTimeout(). A packer who freezes after the check can still outlive the lock. Only a fencing token stops that.',
     proof: 'not harm in longer at 40; harm in longer at 6; not harm in granted at 6',
+    relatedLesson: 'two-holders',
     terms: ['session', 'fencing-token'],
   },
   {
@@ -234,5 +239,5 @@ export const fallacies: readonly Fallacy[] = [
 ];
 
 export const linkedLessons: readonly string[] = fallacies
-  .flatMap(({ lesson, sourceLesson }) => [lesson, sourceLesson])
+  .flatMap(({ lesson, relatedLesson, sourceLesson }) => [lesson, relatedLesson, sourceLesson])
   .filter((id) => id !== undefined);

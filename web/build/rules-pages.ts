@@ -93,7 +93,7 @@ const storyLink = ({ id, title }: PathStep['story']): Markup =>
 
 function ruleHtml({ check, why, story }: StepRule): Markup {
   return markup`<li data-markdown="**${check}** ${why}">
-    <label><input type="checkbox" /><b>${inline(check)}</b></label>
+    <label><input type="checkbox" name="${story.id}" autocomplete="off" /><b>${inline(check)}</b></label>
     <p>${inline(why)} ${storyLink(story)}</p>
   </li>`;
 }

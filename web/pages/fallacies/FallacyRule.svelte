@@ -9,7 +9,7 @@
     isOpen: boolean;
   }
   const { fallacy, lessonTitles, isOpen }: Props = $props();
-  const { rule, limits, source, sourceLesson, lesson, terms } = $derived(fallacy);
+  const { rule, limits, source, sourceLesson, lesson, relatedLesson, terms } = $derived(fallacy);
 </script>
 
 <details open={isOpen}>
@@ -20,6 +20,8 @@
       <p class="wrap muted">
         {#if lesson}
           <a class="row lesson" href="./{lesson}.html">Lesson: {lessonTitles[lesson]}</a>
+        {:else if relatedLesson}
+          <a class="row lesson" href="./{relatedLesson}.html">A related lesson: {lessonTitles[relatedLesson]}</a>
         {:else}
           <span class="row no-lesson">We have no lesson on this cure.</span>
         {/if}

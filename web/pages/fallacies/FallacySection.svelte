@@ -1,9 +1,11 @@
 <!-- One fallacy: its code, its figure, the control that makes it false, and the fixes. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { Fallacy } from '../../../lessons/extras/fallacies.ts';
   import type { FallacyVerdict } from '../../../lessons/extras/fallacies/run.ts';
   import { withUnbrokenTimes } from '../../../core/text/count.ts';
   import Prose from '../../player/Prose.svelte';
+  import { readInTab, writeInTab } from '../../storage/storage.ts';
   import FallacyCode from './FallacyCode.svelte';
   import FallacyControls from './FallacyControls.svelte';
   import FallacyRule from './FallacyRule.svelte';
@@ -15,6 +17,11 @@
     lessonTitles: Readonly<Record<string, string>>;
     position: number;
     onmove: (position: number) => void;
+  }
+  interface Progress {
+    fix?: string | undefined;
+    isCured?: boolean;
+    results?: Record<string, boolean>;
   }
   const { fallacy, number, still, lessonTitles, position, onmove }: Props = $props();
   const { id, believed, truth, setting, legend, fault, levels, fixes, cure } = $derived(fallacy);
@@ -43,6 +50,15 @@
     if (position === 0) return `Now ${fault[0]!.toLowerCase()}${fault.slice(1)}.`;
     return position < levels.length - 1 ? 'Drag further.' : '';
   });
+
+  // A reader who comes back from a lesson finds the fallacy as they left it.
+  onMount(() => {
+    const left = JSON.parse(readInTab(`fallacy:${id}`) ?? '{}') as Progress;
+    fix = fixes.find((own) => own.id === left.fix)?.id;
+    isCured = left.isCured ?? false;
+    Object.assign(results, left.results);
+  });
+  $effect(() => void writeInTab(`fallacy:${id}`, JSON.stringify({ fix, isCured, results } satisfies Progress)));
 
   function resultOf(own: string | undefined): boolean | undefined {
     return results[`${position} ${own}`];

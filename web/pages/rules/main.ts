@@ -1,4 +1,5 @@
 import { copyText } from '../../storage/clipboard.ts';
+import { readStored, removeStored, writeStored } from '../../storage/storage.ts';
 
 const confirmationMs = 2500;
 const label = document.querySelector('#copy span')!;
@@ -6,6 +7,17 @@ const offer = label.textContent;
 
 document.getElementById('print')!.addEventListener('click', () => print());
 document.getElementById('copy')!.addEventListener('click', () => void copy());
+for (const box of document.querySelectorAll<HTMLInputElement>('[data-markdown] input')) keepTick(box);
+
+/** Each tick has a key of its own, so that two tabs don't overwrite each other's. */
+function keepTick(box: HTMLInputElement): void {
+  const key = `ticked:${box.name}`;
+  const store = (): unknown => (box.checked ? writeStored(key, 'yes') : removeStored(key));
+  // The reader may have ticked the box before this script loaded.
+  if (box.checked) store();
+  else box.checked = readStored(key) !== null;
+  box.addEventListener('change', store);
+}
 
 async function copy(): Promise<void> {
   const tasks = [...document.querySelectorAll<HTMLElement>('[data-markdown]')].map(taskOf);
