@@ -75,22 +75,16 @@ test('every link of the home page leads somewhere', async ({ page, request }) =>
   for (const path of new Set(links)) expect((await request.get(path)).status(), path).toBe(200);
 });
 
-test(
-  'the path is numbered, and a card’s stage loads only when it comes near',
-  { tag: '@engines' },
-  async ({ page }) => {
-    await page.goto('');
-    const cards = page.locator('.chapter ol').getByRole('link');
-    await expect(cards).toContainText(pathSteps.map(({ number, story }) => `${number} ${story.title}`));
-    const last = cards.last();
-    await cards.first().scrollIntoViewIfNeeded();
-    await expect(cards.first().locator('svg')).toBeAttached();
-    await expect(last.locator('svg')).toHaveCount(0);
-    await last.scrollIntoViewIfNeeded();
-    await expect(last.locator('svg text').first()).toBeVisible();
-    await expect(page.locator('.fallacies li').getByRole('link')).toHaveCount(8);
-  },
-);
+test('the path is numbered, and the whole page is drawn without scrolling', { tag: '@engines' }, async ({ page }) => {
+  await page.goto('');
+  const cards = page.locator('.chapter ol').getByRole('link');
+  await expect(cards).toContainText(pathSteps.map(({ number, story }) => `${number} ${story.title}`));
+  const label = cards.last().locator('svg text').first();
+  await expect(label).toBeAttached();
+  expect(await label.evaluate((text) => text.checkVisibility({ contentVisibilityAuto: true }))).toBe(true);
+  await expect(label).not.toBeInViewport();
+  await expect(page.locator('.fallacies li').getByRole('link')).toHaveCount(8);
+});
 
 test('“Continue” returns to the figure that the reader left, and goes on after an ending', async ({ page }) => {
   const link = page.getByRole('link', { name: 'Continue' });
@@ -159,6 +153,12 @@ test('sentences are run, and lead to the page for writing them', async ({ page }
   await expect(page.getByText('Not true.')).toBeVisible();
   await page.getByRole('link', { name: 'Open this run' }).click();
   await expect(page.getByRole('textbox', { name: 'Your text' })).toContainText('the report checks tokens');
+});
+
+test('words that only look like a run still find pages', async ({ page }) => {
+  await page.goto('');
+  await page.locator('#ask').fill('my service calls the API 3 times and I want to test that');
+  await expect(page.getByRole('list', { name: 'Found' }).getByRole('link').first()).toBeVisible();
 });
 
 test('dropped files are read, and Back leads home again', async ({ page }) => {

@@ -48,7 +48,7 @@ function chapterHtml(root: string, chapter: Chapter): Markup {
   const { id, name, summary } = chapter;
   const steps = stepsIn(chapter);
   const rules = rulesPageOf(chapter);
-  return markup`<section class="chapter" id="${id}" style="--steps:${steps.length}">
+  return markup`<section class="chapter" id="${id}">
     <div class="about"><h3>${name}</h3><p>${summary}</p></div>
     <ol start="${steps[0]!.number}">${steps.map((step) => stepHtml(root, step))}</ol>
     <a class="rules" href="./${rules.id}.html"><b class="link">${rules.title}</b> <span class="muted">${rulesSummary}</span></a>

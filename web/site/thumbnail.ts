@@ -15,7 +15,7 @@ export function showThumbnail(frame: Element, name: string): () => void {
     (entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
-      downloads.add(() => fill(frame, name)).catch(() => undefined);
+      void fillThumbnail(frame, name);
     },
     { rootMargin: '300px' },
   );
@@ -23,7 +23,13 @@ export function showThumbnail(frame: Element, name: string): () => void {
   return () => observer.disconnect();
 }
 
+/** Fetches a thumbnail wherever its frame is, unless the frame already has it. */
+export function fillThumbnail(frame: Element, name: string): Promise<void> {
+  return downloads.add(() => fill(frame, name)).catch(() => undefined);
+}
+
 async function fill(frame: Element, name: string): Promise<void> {
+  if (frame.firstElementChild) return;
   const response = await fetch(`./${thumbnailFile(name)}`, { priority: 'low' });
   if (response.ok) frame.innerHTML = await response.text();
 }
