@@ -32,7 +32,7 @@ declare module 'zootrope:glossary' {
   export const drawn: Readonly<Record<string, import('./build/glossary.ts').Drawn>>;
 }
 
-/** By `LESSON-INDEX`: the first run of each of a lesson's first beats; made by web/build/opening-takes.ts. */
+/** By a lesson's id: the first run of its first beat; made by web/build/opening-takes.ts. */
 declare module 'zootrope:opening-takes' {
   type Take = import('../lessons/kit/source/finished/take.ts').Take;
   export const openingTakes: Readonly<Record<string, () => Promise<{ take: Take | undefined }>>>;

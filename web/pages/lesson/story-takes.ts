@@ -6,15 +6,14 @@ import { formatPick } from '../../player/pick-link.ts';
 import { createTakeSource, type TakeSource } from '../../run/takes.ts';
 import { yieldToInput } from '../../site/yield-to-input.ts';
 
-/** A lesson's takes. Its opening runs come prebuilt, and the simulator loads only when another one is asked for. */
+/** A lesson's takes. Its opening run comes prebuilt, and the simulator loads only when another one is asked for. */
 export function storyTakes({ id, beats }: Story<Beat | PosterBeat>): TakeSource {
   const simulate = createTakeSource(id);
   const takes: TakeSource = async (...request) => {
     const [script, pick] = request;
-    const at = beats.findIndex((each) => 'script' in each && each.script === script);
-    const beat = beats[at];
-    const load = openingTakes[`${id}-${at}`];
-    const first = beat && 'script' in beat && firstPickOf(beat);
+    const [beat] = beats;
+    const load = openingTakes[id];
+    const first = beat && 'script' in beat && beat.script === script && firstPickOf(beat);
     if (!load || !first || formatPick(pick) !== formatPick(first)) return simulate(...request);
     // Neither the request nor the drawing should lengthen the task before it.
     await yieldToInput();
