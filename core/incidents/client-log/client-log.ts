@@ -73,7 +73,7 @@ export interface LogFinding extends LogLines, FindingDetails {
   kind: FindingKind;
 }
 
-/** The ERROR and FATAL records about ZooKeeper that no pattern recognises. */
+/** The ERROR and FATAL records, and the stack traces, about ZooKeeper that no pattern recognises. */
 export interface UnknownErrors {
   /** Includes those that weren't kept. */
   count: number;

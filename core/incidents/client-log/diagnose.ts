@@ -26,8 +26,8 @@ export interface DiagnosedClient extends Pick<ClientLog, 'name' | 'title' | 'isR
   /** The main problem, with its time and a mention of the others. */
   judgement?: LossDiagnosis;
   main?: Account;
-  /** The lines that report problems, by what they say, in the order of their first appearance. */
-  lines?: (LogLines & { says: string })[];
+  /** The lines that report problems, by what they say, in the order of their first appearance. `explanation` is for a problem other than the main one. */
+  lines?: (LogLines & { says: string; explanation?: string })[];
   /** Absent in an answer that an earlier release left in the browser's history. */
   unknownErrors?: UnknownErrors;
   /** Whether the program closed the last session that it opened. */
@@ -65,7 +65,8 @@ function diagnose(log: ClientLog): DiagnosedClient {
   const { source, whose, expired, survived, atMs, silentMs, timeoutMs } = main;
   const asides = serious.filter(({ kind }) => kind !== source.kind).slice(0, mostAsides);
   const also = asides.map((finding) => ` Also in this log: ${meanings[finding.kind].says(finding)}`).join('');
-  const text = `${main.text}${shortTimeoutAdvice(main)}${source.time === undefined ? '' : ` Logged at ${source.time}.`}${also}`;
+  const advised = { ...main, text: `${main.text}${shortTimeoutAdvice(main)}` };
+  const text = `${advised.text}${source.time === undefined ? '' : ` Logged at ${source.time}.`}${also}`;
   const judgement = {
     text,
     whose,
@@ -75,15 +76,22 @@ function diagnose(log: ClientLog): DiagnosedClient {
     silentMs,
     timeoutMs,
   };
-  return { ...client, judgement, main, lines: isRecognised ? linesOf(log, serious) : [] };
+  return { ...client, judgement, main: advised, lines: isRecognised ? linesOf(log, serious, source.kind) : [] };
 }
 
-function linesOf({ problems, served }: ClientLog, findings: readonly LogFinding[]): DiagnosedClient['lines'] {
+function linesOf(
+  { problems, served }: ClientLog,
+  findings: readonly LogFinding[],
+  mainKind: string,
+): DiagnosedClient['lines'] {
   const messages = [...problems, ...served.flatMap(({ expiry }) => expiry ?? [])];
   const groups = groupBy(messages, ({ kind, why }) => (kind === 'failed' ? reasonLabels[why] : 'session expired'));
   return [
     ...[...groups].map(([label, lines]) => ({ ...lines.reduce(mergeLines), says: `${capitalize(label)}.` })),
-    ...findings.map((finding) => ({ ...finding, says: firstSentence(meanings[finding.kind].says(finding)) })),
+    ...findings.map((finding) => {
+      const explanation = meanings[finding.kind].says(finding);
+      return { ...finding, says: firstSentence(explanation), ...(finding.kind !== mainKind && { explanation }) };
+    }),
   ].sort((a, b) => a.atMs - b.atMs);
 }
 

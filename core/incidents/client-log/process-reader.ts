@@ -92,8 +92,9 @@ export class ProcessReader {
     if (this.#count <= sampledLines) this.#sample(whole);
     const isFinding = mayBeFinding.test(line) && this.#readFinding(line);
     const message = mayBeMessage(line) ? this.#messageIn(textOf(line), stamp !== undefined) : undefined;
-    if (!isFinding && (!message || routineKinds.has(message.kind)))
-      this.log.unknownErrors.read(line, whole, this.#head);
+    // Words that any program may log explain nothing unless other lines show that they are about ZooKeeper.
+    const isExplained = isFinding || (message !== undefined && message.isCertain && !routineKinds.has(message.kind));
+    this.log.unknownErrors.read({ line, whole, head: this.#head, isExplained });
     if (!message && !this.#failure && (isSkipped || !mayBeWork.test(line))) return;
     const text = textOf(line);
     // A server's pause is a finding, and mustn't be taken for the client's.
@@ -110,7 +111,6 @@ export class ProcessReader {
   }
 
   #startRecord(whole: string, stamp: Timestamp | undefined): void {
-    this.log.unknownErrors.endRecord();
     this.#head = whole;
     this.#stamp = stamp;
     this.#hasFinding = false;

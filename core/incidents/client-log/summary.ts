@@ -9,12 +9,13 @@ import { joinUnknownErrors, likenessOf } from './unknown-errors.ts';
 interface LogSummary {
   headline: string;
   detail: string;
-  /** The recognised lines of the log with the worst problem, and then the other logs' problems. */
+  /** The recognised lines of the log with the worst problem, and then the other logs' problems, each with its causes. */
   items: { says: string; where: string }[];
 }
 
 const mostLines = 5;
-const mostOthers = 3;
+/** Logs that differ only in numbers count as one, so it takes many kinds of problem to reach this. */
+const mostOthers = 20;
 
 /** @returns undefined if no log has a diagnosis. */
 export function summariseLogs(logs: readonly DiagnosedClient[]): LogSummary | undefined {
@@ -26,13 +27,27 @@ export function summariseLogs(logs: readonly DiagnosedClient[]): LogSummary | un
   const { text, lines } = worst;
   const placeIn = ({ source, name }: typeof worst): string => (source ? placeOf(source) : name);
   const headline = firstSentence(text);
-  const own = lines.map((line) => ({ says: line.says, where: describeLines(line) }));
-  const elsewhere = [...groupBy(others, (other) => firstSentence(other.text))].map(([says, [first, ...same]]) => {
-    const where = `${placeIn(first!)}${amongLogs(same.length)}`;
-    return { says: says === headline ? 'The same problem elsewhere.' : says, where };
+  // A problem with an explanation of its own is never left out in favour of a line that only supports the headline.
+  const supporting = lines.filter(({ explanation }) => explanation === undefined);
+  const omitted = supporting.length > mostLines + 1 ? supporting.slice(mostLines) : [];
+  const own = lines
+    .filter((line) => !omitted.includes(line))
+    .map((line) => ({ says: line.explanation ?? line.says, where: describeLines(line) }));
+  const said = new Set([text, ...own.map(({ says }) => says)].map((says) => likenessOf({ text: says })));
+  const problems = others.flatMap((other) => [
+    { text: other.text, where: placeIn(other) },
+    ...other.lines.flatMap((line) => (line.explanation ? { text: line.explanation, where: placeOf(line) } : [])),
+  ]);
+  const elsewhere = [...groupBy(problems, likenessOf)].map(([likeness, [first, ...same]]) => {
+    const isSame = likeness === likenessOf(worst);
+    const known = isSame ? 'The same problem elsewhere.' : firstSentence(first!.text);
+    return { says: said.has(likeness) ? known : first!.text, where: `${first!.where}${amongLogs(same.length)}` };
   });
-  const items = [...own.slice(0, mostLines), ...elsewhere.slice(0, mostOthers)];
-  const rest = [...own.slice(mostLines), ...elsewhere.slice(mostOthers)];
+  const items = [...own, ...elsewhere.slice(0, mostOthers)];
+  const rest = [
+    ...omitted.map((line) => ({ says: line.says, where: describeLines(line) })),
+    ...elsewhere.slice(mostOthers),
+  ];
   if (rest[0]) items.push(rest[1] ? { says: `${rest.length} more problems.`, where: `see ${rest[0].where}` } : rest[0]);
   return { headline, detail: `${text.slice(headline.length)} See ${placeIn(worst)}.`.trim(), items };
 }

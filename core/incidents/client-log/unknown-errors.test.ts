@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { diagnoseLogs } from './diagnose.ts';
-import { quoteUnknownErrors, whyNoDiagnosis } from './summary.ts';
+import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from './summary.ts';
 
 const at = '2026-04-02 10:00:07,200';
 const read = (...lines: string[]) => diagnoseLogs([{ name: 'app', lines: () => lines.join('\n').split('\n') }]);
@@ -35,6 +35,67 @@ test.each([
   'Error in my ZooKeeper lock',
 ])('doesn’t quote %j', (log) => {
   expect(quotes(log)).toEqual([]);
+});
+
+const javaFrame = '\tat org.apache.zookeeper.client.StaticHostProvider.init(StaticHostProvider.java:136)';
+const java = `java.lang.IllegalArgumentException: no hosts\n${javaFrame}`;
+const chained = `com.shop.JobException: no job\n\tat com.shop.Job.run(Job.java:1)\nCaused by: java.lang.IllegalStateException: not started\n\tat shaded.org.apache.curator.framework.imps.CuratorFrameworkImpl.create(CuratorFrameworkImpl.java:9)\n\t... 3 more`;
+const python = `Traceback (most recent call last):\n  File "job.py", line 1, in <module>\n    log.error(lock.acquire())\n  File "/usr/lib/python3/kazoo/hosts.py", line 9, in collect\n    raise ValueError("bad hostname")\nValueError: bad hostname`;
+const pythonChain = `${python}\n\nDuring handling of the above exception, another exception occurred:\n\nTraceback (most recent call last):\n  File "job.py", line 3, in <module>\nshop.JobFailed: no job`;
+const node = `TypeError [ERR_INVALID_ARG_TYPE]: no path\n    at Client.create (/app/node_modules/node-zookeeper-client/index.js:4:2)`;
+const nodeChain = `Error: no job\n    at run (/app/job.js:1:1) {\n  [cause]: ${node}\n}`;
+
+describe.each([
+  ['Java', java, 'java.lang.IllegalArgumentException: no hosts'],
+  ['a Java chain', chained, 'com.shop.JobException: no job … Caused by: java.lang.IllegalStateException: not started'],
+  ['Python', python, 'ValueError: bad hostname'],
+  ['a Python chain', pythonChain, 'ValueError: bad hostname … shop.JobFailed: no job'],
+  ['Node', node, 'TypeError [ERR_INVALID_ARG_TYPE]: no path'],
+  ['a Node chain', nodeChain, 'Error: no job … [cause]: TypeError [ERR_INVALID_ARG_TYPE]: no path'],
+])('a stack trace of %s that only its frames tie to ZooKeeper', (_name, stack, exceptions) => {
+  const lost = `${at} ERROR No lock\norg.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /a\n${javaFrame}`;
+
+  test.each([
+    ['below an error', `${at} ERROR Job failed\n${stack}\n${at} INFO Done`, 'ERROR Job failed … '],
+    ['below a warning', `${at} WARN Job failed\n${stack}`, 'WARN Job failed … '],
+    ['after an error that is explained', `${lost}\n${at} ERROR Job failed\n${stack}`, 'ERROR Job failed … '],
+    ['without timestamps', `ERROR:root:Job failed\n${stack}`, 'ERROR:root:Job failed … '],
+    ['with a timestamp on each line', `ERROR Job failed\n${stack}`.replace(/^/gm, `${at} `), 'ERROR Job failed … '],
+    ['if nothing catches it', `${at} INFO Starting\n${stack}`, ''],
+    ['if nothing catches it after an error that is explained', `${lost}\n${stack}`, ''],
+    ['alone', stack, ''],
+  ])('is quoted %s', (_place, log, lead) => {
+    expect(quotes(log)).toEqual([lead + exceptions]);
+  });
+
+  test('isn’t quoted if the frames are another library’s', () => {
+    expect(quotes(`${at} ERROR Job failed\n${stack.replace(/zookeeper|curator|kazoo/gi, 'other')}`)).toEqual([]);
+  });
+});
+
+test('an exception that any program may have is quoted if its frames are ZooKeeper’s', () => {
+  expect(quotes(`${at} ERROR Job failed\njava.net.UnknownHostException: a\n${javaFrame}`)).toHaveLength(1);
+});
+
+test('a chain whose cause is explained isn’t quoted for its frames', () => {
+  const cause = 'Caused by: org.apache.zookeeper.KeeperException: KeeperErrorCode = ConnectionLoss for /a';
+  expect(quotes(`${at} ERROR Job failed\n${java}\n${cause}`)).toEqual([]);
+});
+
+test('every problem is listed with its causes, in the same log and in others', () => {
+  const problems = ['KeeperErrorCode = Unimplemented', 'Len error 2000000', 'Exception when following the leader'];
+  const files = [
+    ['KeeperErrorCode = ConnectionLoss for /a', ...problems],
+    ['Packet len 5000000 is out of range', 'Notification time out: 3200'],
+  ].map((lines, n) => ({
+    name: `app${n}`,
+    lines: () => lines.map((line, m) => `2026-04-02 1${m}:00:07,200 ERROR ${line}`),
+  }));
+  const { detail, items } = summariseLogs(diagnoseLogs(files))!;
+  const text = [detail, ...items.map(({ says }) => says)].join('\n');
+  for (const cause of ['older than the client', 'leader’s log may say', 'until a quorum agrees'])
+    expect(text).toContain(cause);
+  expect(text.match(/will fail every time/g)).toHaveLength(2);
 });
 
 test('lines that differ only in numbers are quoted once, and counted', () => {

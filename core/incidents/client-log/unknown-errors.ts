@@ -1,7 +1,8 @@
-/** Collects the ERROR and FATAL records about ZooKeeper that no pattern recognises, so that an answer can quote them. */
+/** Collects the errors and stack traces about ZooKeeper that no pattern recognises, so that an answer can quote them. */
 import type { LogLines, UnknownError, UnknownErrors } from './client-log.ts';
 import { mergeLines } from './findings.ts';
 import { namesZooKeeper, quoted } from './messages.ts';
+import { announcesCause, mayStartStack, type StackLine, stackLineOf, zooKeeperCodeIn } from './stack-trace.ts';
 import { textOf } from './unwrap.ts';
 
 /** A fast pre-filter for `levelOf`. */
@@ -27,22 +28,53 @@ function levelOf(line: string, whole: string): string | undefined {
 const errorLevel = /^(?:e|err|error|severe|50)$/i;
 const fatalLevel = /^(?:f|fatal|crit|critical|60)$/i;
 
+function errorLevelOf(line: string, whole: string): 'fatal' | 'error' | undefined {
+  const level = levelOf(line, whole) ?? '';
+  if (fatalLevel.test(level)) return 'fatal';
+  return errorLevel.test(level) ? 'error' : undefined;
+}
+
+const warning = /\bwarn(?:ing)?\b/i;
+const info = /\bINFO\b/;
+const debugging = /\b(?:DEBUG|TRACE)\b/;
+const paddedLevel = new RegExp(String.raw`^(?!\s*(?:at|File) ).{0,80}?[\s[<](?:${levels})[\s\]>:]`, 'i');
+
 const zooKeeperTerms = /Keeper(?:Ex|Err)|KEEPER_|Coordination::|Z[Kk][A-Z][a-z]|\b[Zz][Nn]ode|phemeral (?:node|at \/)/;
 const isAboutZooKeeper = (text: string): boolean => namesZooKeeper.test(text) || zooKeeperTerms.test(text);
-/** The line of a stack trace that names the exception, in Java, Python or JavaScript. */
-const exception = /^\s*(?:Caused by: )?[\w$.]*(?:[Ee]xception|Error)[\w$.]*(?::|\s*$)/;
 
 /** How many different errors are kept of each level. Further ones are only counted. */
 const mostKept = 20;
 
 /** Records that differ only in numbers and ids say the same. */
-export const likenessOf = ({ text }: LogLines): string =>
+export const likenessOf = ({ text }: Pick<LogLines, 'text'>): string =>
   text.replace(/[\da-fx]+/g, (run) => (/\d/.test(run) ? '0' : run));
 
+/** A line that reports an error, or the line above any other stack trace, with the stack trace below it. */
 interface ErrorRecord {
   line: string;
-  isFatal: boolean;
+  level: 'fatal' | 'error' | 'lower';
+  /** The lines that name the first exception, the first one about ZooKeeper, and the last one of the chain. */
+  exceptions: { first?: string; own?: string; last?: string };
+  /** Present once the record is tied to ZooKeeper. */
   quote?: UnknownError;
+  /** Whether only its frames tie it. It is then left out if a pattern explains any of its lines. */
+  isTiedByFrames?: boolean;
+  isExplained: boolean;
+  /** What its stack trace has had last. */
+  latest?: StackLine;
+  /** In a Python traceback, whose exception comes after the frames and may have any name. */
+  awaitsException?: boolean;
+}
+
+/** A line as the reader gets it. */
+interface ReadLine {
+  /** `whole` without its timestamp. */
+  line: string;
+  whole: string;
+  /** The line that has the timestamp, and the logger's name. */
+  head: string;
+  /** Whether a pattern explains it. */
+  isExplained: boolean;
 }
 
 export class UnknownErrorReader {
@@ -50,46 +82,96 @@ export class UnknownErrorReader {
   readonly #fatals = new Map<string, UnknownError>();
   readonly #lineOf: (text: string) => LogLines;
   #count = 0;
-  /** The current record, if it is an error. It gets a `quote` once one of its lines mentions ZooKeeper. */
   #record: ErrorRecord | undefined;
+  /** The last line outside any record. A stack trace may follow it. */
+  #above: ReadLine | undefined;
 
   constructor(lineOf: (text: string) => LogLines) {
     this.#lineOf = lineOf;
   }
 
-  /**
-   * Reads a line that no pattern explains.
-   * @param line `whole` without its timestamp.
-   * @param head the line that has the timestamp, and the logger's name.
-   */
-  read(line: string, whole: string, head: string): void {
-    if (this.#record && exception.test(line)) {
-      if (!this.#record.quote && !isAboutZooKeeper(line)) return;
-      this.#record.quote ??= this.#quote(this.#record);
-      this.#record.quote.text += ` … ${quoted(line)}`;
-      return this.endRecord();
-    }
-    const level = levelOf(line, whole);
-    if (level === undefined) return;
-    const isFatal = fatalLevel.test(level);
-    const isInStackTrace = whole !== head && exception.test(line);
-    if (isInStackTrace || !(isFatal || errorLevel.test(level))) return;
-    this.endRecord();
-    this.#record = { line, isFatal };
+  read(read: ReadLine): void {
+    const { line, whole, head, isExplained } = read;
+    // A chain of Python's tracebacks has blank lines in it.
+    if (this.#record && line.trim() === '') return;
+    const kind = this.#record || mayStartStack.test(line) ? this.#stackLineOf(read) : undefined;
+    if (kind) return this.#readStack(read, kind);
+    const level = isExplained ? undefined : errorLevelOf(line, whole);
+    // Any other line without a timestamp may be the rest of a long message.
+    if (this.#record && !level && whole !== head) return void (this.#record.isExplained ||= isExplained);
+    this.#endRecord();
+    this.#above = read;
+    if (!level) return;
+    this.#record = { line, level, exceptions: {}, isExplained };
     // `java.util.logging` names the logger in the line above.
-    const isRelevant = isAboutZooKeeper(whole) || (line.startsWith('SEVERE: ') && isAboutZooKeeper(head));
-    if (isRelevant) this.#record.quote = this.#quote(this.#record);
+    if (isAboutZooKeeper(whole) || (line.startsWith('SEVERE: ') && isAboutZooKeeper(head))) this.#tie(this.#record);
   }
 
-  #quote({ line, isFatal }: ErrorRecord): UnknownError {
-    const text = (textOf(line) || line).replace(/[\t\r\n]+/g, ' ');
-    return Object.assign(this.#lineOf(text), { isFatal });
+  #stackLineOf({ line, whole }: ReadLine): StackLine | undefined {
+    const kind = stackLineOf(line);
+    // A log's own columns may be padded.
+    if (kind === 'frame') return line !== whole && paddedLevel.test(line) ? undefined : kind;
+    const { awaitsException, latest } = this.#record ?? {};
+    return kind ?? (awaitsException && latest === 'frame' && /^ ?[\w.]+(?::|$)/.test(line) ? 'exception' : undefined);
   }
 
-  endRecord(): void {
-    const error = this.#record?.quote;
+  #readStack(read: ReadLine, kind: StackLine): void {
+    const { line, isExplained } = read;
+    const record = this.#recordFor(read, kind);
+    record.latest = kind;
+    record.isExplained ||= isExplained && kind !== 'frame';
+    if (kind === 'start') record.awaitsException = true;
+    else if (kind === 'frame') {
+      const code = record.quote ? undefined : zooKeeperCodeIn(line);
+      // A server's warnings with a stack trace are routine.
+      if (code === 'client' || (code && record.level !== 'lower')) this.#tie(record, true);
+    } else if (!announcesCause(line)) {
+      record.awaitsException = false;
+      const { exceptions } = record;
+      exceptions.last = quoted(line);
+      exceptions.first ??= exceptions.last;
+      if (isExplained || record.level === 'lower' || !isAboutZooKeeper(line)) return;
+      exceptions.own ??= exceptions.last;
+      this.#tie(record);
+    }
+  }
+
+  /** An uncaught exception has no line above it, and may follow another one's stack trace. */
+  #recordFor({ line, whole, head, isExplained }: ReadLine, kind: StackLine): ErrorRecord {
+    const record = this.#record;
+    const isComplete = record?.latest === (kind === 'start' ? 'exception' : 'frame') && !record.awaitsException;
+    const isAnother =
+      (kind === 'start' || kind === 'exception') && (isComplete || (kind === 'start' && record?.latest === 'frame'));
+    // A line such as “error: …” is a record of its own, whatever came before it.
+    const level = kind === 'exception' && whole === head && !isExplained ? errorLevelOf(line, whole) : undefined;
+    if (record && !isAnother && !(level && record.latest && !record.awaitsException)) return record;
+    const above = record || level ? undefined : this.#above;
+    this.#endRecord();
+    this.#above = undefined;
+    const isBelowWarning = above !== undefined && warning.test(above.whole);
+    return (this.#record = {
+      line: isBelowWarning ? above.line : '',
+      level: level ?? 'lower',
+      exceptions: {},
+      isExplained:
+        above !== undefined && (debugging.test(above.whole) || (above.isExplained && !info.test(above.whole))),
+    });
+  }
+
+  #tie(record: ErrorRecord, isTiedByFrames = false): void {
+    const text = (textOf(record.line) || record.line).replace(/[\t\r\n]+/g, ' ');
+    record.quote ??= Object.assign(this.#lineOf(text), { isFatal: record.level === 'fatal' });
+    record.isTiedByFrames = isTiedByFrames;
+  }
+
+  #endRecord(): void {
+    const record = this.#record;
     this.#record = undefined;
-    if (!error) return;
+    if (!record?.quote || (record.isTiedByFrames && record.isExplained)) return;
+    const { quote: error, exceptions } = record;
+    const parts = new Set([error.text, exceptions.first, exceptions.own, exceptions.last]);
+    error.text = [...parts].filter(Boolean).join(' … ');
+    if (error.text === '') return;
     this.#count++;
     const kept = error.isFatal ? this.#fatals : this.#errors;
     const key = likenessOf(error);
@@ -98,7 +180,7 @@ export class UnknownErrorReader {
   }
 
   finish(): UnknownErrors {
-    this.endRecord();
+    this.#endRecord();
     return { count: this.#count, kept: [...this.#fatals.values(), ...this.#errors.values()] };
   }
 }
