@@ -139,9 +139,9 @@ test('a fence with the wrong name is told the right one', () => {
   expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], flawed: [{ line: 2 }, { line: 5 }] });
 });
 
-test('a name that comes after a title is not skipped in silence, unless it is part of the title', () => {
+test('a name that comes after a title counts, unless it is part of the title', () => {
   const page = `~~~js title="a.js" zootrope\n${ana}\n~~~\n~~~js title="the zootrope plugin"\n${ana}\n~~~\n`;
-  expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], flawed: [{ line: 2 }] });
+  expect(scanFences(page, 'markdown')).toMatchObject({ fences: [{ line: 2 }], flawed: [] });
 });
 
 test.each(['# Our shop', 'captoin: Our shop'])('%s is told how to write a caption', (line) => {

@@ -1,8 +1,9 @@
+import { namesDesignFile } from '../../embedding/fence/design-spec.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
 import type { Gap } from '../../text/verdict.ts';
 import type { Block } from './block-scanner.ts';
 import { holdsDesign, holdsSentences } from './code-fence.ts';
-import { bodyOf, scanBlocks, scanStandardBlocks, type PageSyntax } from './markdown.ts';
+import { bodyOf, scanBlocks, scanStandardBlocks, withoutMdxWrappers, type PageSyntax } from './markdown.ts';
 import { readOpeningLine, type OpeningLine } from './opening-line.ts';
 import { countLineBreaks } from '../../text/line-breaks.ts';
 
@@ -11,8 +12,8 @@ export type FenceKind = 'text' | 'design';
 /** @param info what follows a fence's opening mark. @returns undefined for a fence that isn't ours. */
 export function fenceKind(info: string, content: string): FenceKind | undefined {
   const line = readOpeningLine(info);
-  if (line.language === 'zootrope') return 'text';
-  return isCodeFence(line) && holdsDesign(content, isTyped(line)) ? 'design' : undefined;
+  if (line.language === 'zootrope') return namesDesignFile(content) ? 'design' : 'text';
+  return isCodeFence(line) && (namesDesignFile(content) || holdsDesign(content, isTyped(line))) ? 'design' : undefined;
 }
 
 /** Whether the fence is named `js zootrope` or `ts zootrope`, whatever it holds. */
@@ -48,7 +49,7 @@ function allFences(page: string, syntax: PageSyntax): NamedFence[] {
   const standard: NamedFence[] = [];
   if (syntax !== 'mdx') scanStandardBlocks(body, (block) => standard.push(...ourFence(block)));
   const found: NamedFence[] = [];
-  scanBlocks(body, syntax, (block) => found.push(...ourFence(block)));
+  scanBlocks(withoutMdxWrappers(body), syntax, (block) => found.push(...ourFence(block)));
   const added = found.filter((own) => !standard.some((other) => isSameFence(own, other)));
   return [...standard, ...added].sort((a, b) => a.fence.line - b.fence.line);
 }
@@ -69,6 +70,9 @@ function nameIn({ language, words }: OpeningLine): string | undefined {
   return words.find((word) => /^\w+$/.test(word) && isNearOurName(word));
 }
 
+/** Whether a fence with this opening line is ours or nearly so, if it holds a figure. */
+export const namesZootrope = (info: string): boolean => nameIn(readOpeningLine(info)) !== undefined;
+
 /** An opening line that doesn't do what its author may have meant. */
 export interface FenceFlaw extends Gap {
   /** Whether a figure goes unchecked because of it. Otherwise the fence holds ordinary code, and only gets a warning. */
@@ -76,7 +80,7 @@ export interface FenceFlaw extends Gap {
 }
 
 /** `caption` is left out, because some site generators read an attribute of that name themselves. */
-const settingName = /(?<![\w-])(view|machine|at|seed|lesson|variant|knobs|beat|do|names) ?[=:]/;
+const settingName = /(?<![\w-])(view|machine|at|seed|lesson|variant|knobs|beat|do|names|design|case) ?[=:]/;
 
 export function fenceFlaw(info: string, content: string, kind: FenceKind | undefined): FenceFlaw | undefined {
   const flaw = (says: string, advice: string, hidesFigure = true): FenceFlaw => ({
@@ -86,13 +90,13 @@ export function fenceFlaw(info: string, content: string, kind: FenceKind | undef
     hidesFigure,
   });
   const line = readOpeningLine(info);
-  if (kind === 'text' && settingName.test(line.unquoted))
+  if (line.language === 'zootrope' && settingName.test(line.unquoted))
     return flaw('Settings on this line are ignored.', 'Put them inside the fence, as in "view: stage".');
   if (kind || nameIn(line) === undefined) return undefined;
   const notDrawn = 'This fence is not drawn.';
-  if (holdsSentences(content))
+  if (holdsSentences(content) || namesDesignFile(content))
     return flaw(
-      isScript(line) ? 'This fence holds sentences, not code.' : notDrawn,
+      isScript(line) && !namesDesignFile(content) ? 'This fence holds sentences, not code.' : notDrawn,
       'Name it "zootrope" to have it checked.',
     );
   if (holdsDesign(content, isTyped(line)))

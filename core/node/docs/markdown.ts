@@ -114,3 +114,8 @@ export function bodyOf(page: string): string {
       /^(?:```|~~~)/m.test(block) ? block : onlyLineBreaks(block),
     );
 }
+
+/** Docusaurus takes what is in a fence named `mdx-code-block` for a part of the page. This leaves the fence's own lines empty. */
+export function withoutMdxWrappers(body: string): string {
+  return body.replace(/^ *(`{3,4}) *mdx-code-block$([^]*?)(?:^ *\1$|$(?![^]))/gm, '$2');
+}
