@@ -12,7 +12,7 @@ const figure = (attributes: string, text = ''): string => `<zootrope-figure ${at
 const fence = (text: string): string => fenceMarkup(text, { file: 'page.md', firstLine: 1 }, { seeds: 1 });
 const inside = (style: string, html: string): string => `<div style="${style}">${html}</div>`;
 
-function samples(): Record<string, string> {
+export function samples(): Record<string, string> {
   const lesson = figure('lesson="two-holders" beat="5"');
   const machine = figure('machine="session"');
   return {
@@ -35,14 +35,16 @@ function samples(): Record<string, string> {
     'primer with long words': figure(`lesson="how-locks-work" ${wordy}`),
     'primer with an automatic height': figure('lesson="how-retries-work" style="height: auto"'),
     fence: fence(lock),
+    'fence with a stage': fence(`view: stage\n${lock}`),
+    'fence with messages': fence(`view: messages\n${lock}`),
     design: fenceMarkup(lastSeat, { file: 'page.md', firstLine: 1, kind: 'design' }),
     'fence in a flex row': inside('display: flex', fence('machine: session')),
   };
 }
 
 /** @returns a page for the site's root, with every sample in a section that `misfits` measures. */
-export function samplePage(): string {
-  const sections = Object.entries(samples()).map(([title, html]) => `<section title="${title}">${html}</section>`);
+export function samplePage(shown = samples()): string {
+  const sections = Object.entries(shown).map(([title, html]) => `<section title="${title}">${html}</section>`);
   return `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Embeds</title></head>
 <body><script type="module" src="/embed/zootrope-figure.js"></script>${sections.join('\n')}</body></html>`;
 }

@@ -23,7 +23,7 @@ test('an ending’s Share copies the link, and offers one line that shows both p
   await page.route('**/blog.html', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto('blog.html');
   const ending = page.locator('[view=ending]');
-  await expect(ending.getByRole('img')).toContainText(/\$60, 3 parcels.*\$20, 1 parcel/);
+  await expect(ending.getByRole('figure').getByRole('img')).toContainText(/\$60, 3 parcels.*\$20, 1 parcel/);
   await expect(ending.getByRole('link', { name: 'Open the lesson' })).toHaveAttribute('href', /idempotency\.html$/);
   await expect(page.locator('[view=stage]').getByRole('img')).toContainText('charged again');
 });

@@ -212,6 +212,12 @@
     box-shadow: 0 8px 32px #0004;
     color: var(--ink);
   }
+  /* The controls keep their room, because the picture isn't redrawn for paper. */
+  @media print {
+    .primer :global(:is(button:not(.term), input, .controls)) {
+      visibility: hidden;
+    }
+  }
   @container (width < 520px) {
     .primer {
       font-size: 15px;

@@ -89,13 +89,14 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
       if (part < 1) draw();
       else rest();
     };
-    if (stop.atMs <= fromMs) return set(1);
+    if (stop.atMs <= fromMs || matchMedia('(prefers-reduced-motion: reduce)').matches) return set(1);
     box.classList.add('plays');
     stopPlaying = play(set);
   }
 
   async function attempt(value: number): Promise<void> {
-    const result = await turn?.attempt(value);
+    const notLoaded = { figure: shown.figure, html: 'The run didn’t load. Reload the page to try again.' };
+    const result = await turn?.attempt(value).catch(() => notLoaded);
     // The reader may have moved on meanwhile.
     if (!result || !stops[at]?.isTurn || control?.value() !== value) return;
     figure = result.figure;
@@ -137,7 +138,7 @@ function needsOf(figure: Timeline, width: number): PictureNeeds {
 const lastsMs = 2200;
 
 /**
- * Calls `show` with the progress from 0 to 1, or only with 1 if the reader prefers reduced motion.
+ * Calls `show` with the progress from 0 to 1, starting in the next frame.
  * @returns a function that skips to the end.
  */
 function play(show: (part: number) => void): () => void {
@@ -153,8 +154,7 @@ function play(show: (part: number) => void): () => void {
     show(part);
     frame = requestAnimationFrame(next);
   };
-  if (matchMedia('(prefers-reduced-motion: reduce)').matches) end();
-  else frame = requestAnimationFrame(next);
+  frame = requestAnimationFrame(next);
   return end;
 }
 

@@ -7,6 +7,8 @@ export function followPageTheme(host: HTMLElement, container: HTMLElement): void
   const probe = Object.assign(document.createElement('div'), { className: 'probe' });
   const schemeOf = (element: Element): string => getComputedStyle(element).colorScheme;
   const update = (): void => {
+    // On paper, figure.css decides.
+    if (matchMedia('print').matches) return;
     const { color, backgroundColor: ground } = getComputedStyle(probe);
     const isChosen = schemeOf(host) === 'dark' || schemeOf(host) !== schemeOf(host.parentElement ?? host);
     const byPage = isChosen ? '' : isLight(color) ? 'dark' : 'light';

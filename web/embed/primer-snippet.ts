@@ -1,5 +1,3 @@
-import { svgFile } from '../../core/pictures/shapes/in-page.ts';
-import { markupOf } from '../../core/pictures/shapes/svg.ts';
 import { formatDecision } from '../../core/simulator/scenario/decision.ts';
 import { withoutStory } from '../../lessons/kit/source/open/bare-beat.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
@@ -9,6 +7,7 @@ import { stillOf } from '../../lessons/kit/source/open/still.ts';
 import { primers } from '../../lessons/primers.ts';
 import type { RunAddress } from '../address/address.ts';
 import { primerHeight } from './attributes.ts';
+import { posterMarkup } from './poster.ts';
 import { elementCode, frameOf } from './snippet.ts';
 
 /**
@@ -36,9 +35,15 @@ export function primerSnippet(run: RunAddress, site: string): string {
     play.seek(run.atMs ?? 0);
     attributes.push(['at', `${play.nowMs}ms`], ['do', decisions.map(formatDecision).join(' ')]);
   }
-  const svg = svgFile(stillOf(play, { width: 660, height: 380 }), { title: primer.title, theme: 'light' });
-  const properties = { ...svg.properties, display: 'block', width: '100%', height: primerHeight };
-  // The page may forbid styles.
-  const picture = markupOf({ ...svg, properties }).replace(/ style="[^"]*"/g, '');
-  return elementCode(attributes, `${primer.id}.html#${beat.id}`, picture, site);
+  return elementCode(attributes, `${primer.id}.html#${beat.id}`, posterOf(play, primer.title), site);
+}
+
+/** @returns the picture of a beat before any press. */
+export function primerPoster(primerId: string, beatId: string): string {
+  const primer = primers.find(({ id }) => id === primerId)!;
+  return posterOf(new BeatPlay(primer, withoutStory(beatId)), primer.title);
+}
+
+function posterOf(play: BeatPlay, title: string): string {
+  return posterMarkup(stillOf(play, { width: 660, height: 380 }), title, primerHeight);
 }

@@ -1,10 +1,11 @@
 import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { elementsOf } from '../../core/pictures/timeline/timeline-svg.ts';
-import { markupOf } from '../../core/pictures/shapes/svg.ts';
+import { element, markupOf } from '../../core/pictures/shapes/svg.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import { requestFor } from '../../lessons/kit/choose.ts';
 import { formatAddress, type RunAddress } from '../address/address.ts';
 import { runTitle } from '../../lessons/kit/run-title.ts';
+import { posterAttributes } from './poster.ts';
 
 /**
  * The HTML that embeds a run in another page: the script, and the element with a fallback picture.
@@ -64,11 +65,10 @@ const room = { width: 680, height: 440 };
  * that are legible on light and dark backgrounds.
  */
 function posterOf(figure: Timeline, nowMs: number, title: string): string {
-  const shapes = elementsOf(figure, { ...room, nowMs }, paintOf).map(markupOf);
-  return (
-    `<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="${escaped(title)}" display="block" ` +
-    `width="100%" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${shapes.join('')}</svg>`
-  );
+  const { width, height } = room;
+  const root = { xmlns: 'http://www.w3.org/2000/svg', role: 'img', 'aria-label': title, ...posterAttributes };
+  const shapes = elementsOf(figure, { ...room, nowMs }, paintOf);
+  return markupOf(element('svg', { ...root, height, viewBox: `0 0 ${width} ${height}` }, ...shapes));
 }
 
 /** An approximation of looks.ts in attributes. */

@@ -126,7 +126,9 @@ function figureClass(): CustomElementConstructor {
       return container;
     }
     #text(): string {
-      return ownText(this.#read, this.textContent, this.querySelector('svg, img') !== null).trim();
+      // Beside a fallback picture, only a `<pre>` has text to run.
+      const source = this.querySelector('svg, img') ? this.querySelector('pre') : this;
+      return ownText(this.#read, source?.textContent ?? '').trim();
     }
     #clear(): void {
       this.#dispose?.();

@@ -49,13 +49,13 @@ export function checkElement(
   element: PageElement,
   options: Pick<ProveOptions, 'seeds' | 'ticks' | 'onSeed'>,
 ): CheckedElement {
-  const { attributes, content, hasPicture, isClosed, misspeltTag } = element;
+  const { attributes, content, isClosed, misspeltTag } = element;
   if (misspeltTag !== undefined) {
     const gap = { code: 'misspelt', says: `<${misspeltTag}> is not drawn.`, advice: 'Name it <zootrope-figure>.' };
     return { proof: withoutClaims(), text: '', skipped: [gap] };
   }
   const read: AttributeReader = (name) => attributes.get(name) ?? null;
-  const text = ownText(read, content, hasPicture);
+  const text = ownText(read, content);
   const computed = element.computed.filter((name) =>
     name === 'content' ? !attributes.has('lesson') : [...essential, ...optional].includes(name),
   );

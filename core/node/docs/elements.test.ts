@@ -33,6 +33,9 @@ test.each<[PageSyntax, string, object]>([
     { attributes: { beat: '4', at: '1s' }, computed: ['ref', '...'] },
   ],
   ['mdx', '<@>{/* no */}<pre>{`a\nb\\nc`}</pre></@>', { content: 'a\nb\nc', computed: [] }],
+  ['html', '<@><svg>\n<text>a</text></svg><pre>b</pre>c</@>', { content: '\nb' }],
+  ['html', '<@><img src="a.svg">Needs a script.</@>', { content: '' }],
+  ['markdown', '<@>\n\n```text\na\n```\n![b](b.svg)\n</@>', { content: '\n\n\na\n' }],
   ['mdx', '<@>{text}</@>', { computed: ['content'] }],
 ])('in %s, %j is read', (syntax, page, expected) => {
   const [found] = scanPage(page.replaceAll('@', 'zootrope-figure'), syntax).elements;

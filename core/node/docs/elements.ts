@@ -13,7 +13,6 @@ export interface PageElement {
   attributes: Map<string, string>;
   /** Its `textContent`, after an empty line for each line break in the opening tag. */
   content: string;
-  hasPicture: boolean;
   /** The attributes whose values the page computes; `content` for its text, and `...` for spread attributes. */
   computed: string[];
   isClosed: boolean;
@@ -104,7 +103,9 @@ function withoutCodeBlocks(page: string, syntax: PageSyntax): string {
     lines.fill('', from, to);
     codeEnd = to;
     // Docusaurus unwraps `mdx-code-block`, and a fence that an element starts with is that element's text.
-    if (info.trim() === 'mdx-code-block' || /^\s*<zootrope-figure[^<>]*(?<!\/)>\s*$/.test(previous))
+    const isText = /^\s*<zootrope-figure[^<>]*(?<!\/)>\s*$/.test(previous);
+    if (isText) [lines[from], lines[to - 1]] = ['<pre>', '</pre>'];
+    if (isText || info.trim() === 'mdx-code-block')
       for (const [at, line] of content.split('\n').slice(0, -1).entries()) lines[from + 1 + at] = line;
   });
   return lines.join('\n');
@@ -131,7 +132,7 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
   }
   const markup = [htmlComment, /<\/[^<>]*>/.source, tag, /&#?\w+;/.source];
   const parts = new RegExp([...markup, ...(syntax === 'html' ? [] : [mdxComment, braces])].join('|'), 'gi');
-  const content = replaceEach(inner, parts, (part) => {
+  const content = replaceEach(withoutFallback(inner), parts, (part) => {
     if (part.startsWith('&')) return decodeEntities(part);
     if (/^<|^\{\s*\/\*/.test(part)) return onlyLineBreaks(part);
     const value = constantIn(part.slice(1, -1));
@@ -144,9 +145,15 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
   return {
     attributes,
     content: onlyLineBreaks(source) + content,
-    hasPicture: /<(svg|img)\b|!\[/i.test(inner),
     computed,
   };
+}
+
+/** Beside a fallback picture, only a `<pre>` has text to run. The lines keep their numbers. */
+function withoutFallback(inner: string): string {
+  if (!/<(svg|img)\b|!\[/i.test(inner)) return inner;
+  const pre = /<pre\b[^]*?<\/pre\s*>/i.exec(inner);
+  return pre ? onlyLineBreaks(inner.slice(0, pre.index)) + pre[0] : '';
 }
 
 /** @returns the value of a JavaScript number or string, and undefined for any other expression. */

@@ -63,9 +63,9 @@ export function textStops(read: AttributeReader, figure: FigureRun['figure'], ve
   return stopsFor(read, { id: 'text', beats: [] }, { figure, title: verdict });
 }
 
-/** The text that an element runs, with its line numbers. A picture is only a fallback, as is prose in a lesson's element. */
-export function ownText(read: AttributeReader, content: string, hasPicture: boolean): string {
-  if (hasPicture || content.trim() === '') return '';
+/** The text that an element runs, with its line numbers. Prose in a lesson's element is only a fallback. */
+export function ownText(read: AttributeReader, content: string): string {
+  if (content.trim() === '') return '';
   if (read('lesson') === null) return content;
   // “Caption: two holders” and “lesson: two holders” are prose.
   const isMeant = (line: string) => isSetting(line) && /^\s*(?!lesson)[a-z]/.test(line);

@@ -1,6 +1,7 @@
 <!-- The ways to put a lesson's closing pictures, or a primer's figures, into another page. -->
 <script lang="ts">
   import { escaped } from '../../../core/text/escaped.ts';
+  import { embedPicture } from './embed-picture.ts';
   import CopyButton from './exhibits/CopyButton.svelte';
 
   interface Props {
@@ -13,12 +14,12 @@
     onclose: () => void;
   }
   const { lesson, beat, link, isLinkCopied, onclose }: Props = $props();
-  const tag = (name: string, attributes: string): string => `<${name} ${attributes}></${name}>`;
+  const tag = (name: string, attributes: string, content = ''): string => `<${name} ${attributes}>${content}</${name}>`;
   const script = $derived(new URL('embed/zootrope-figure.js', link).href);
+  const elementWith = (picture: string): string =>
+    tag('script', `type="module" src="${escaped(script)}"`) +
+    tag('zootrope-figure', `lesson="${lesson}"${beat ? '' : ' view="ending"'} href="${escaped(link)}"`, picture);
   const snippets = $derived({
-    'In any web page':
-      tag('script', `type="module" src="${escaped(script)}"`) +
-      tag('zootrope-figure', `lesson="${lesson}"${beat ? '' : ' view="ending"'} href="${escaped(link)}"`),
     'In Markdown, with the plugin': [
       '```zootrope',
       `lesson: ${lesson}`,
@@ -46,6 +47,18 @@
     </button>
   </header>
   <h3>Embed {beat ? 'its figures' : 'the two pictures'}</h3>
+  <div role="group" aria-label="In any web page">
+    <div class="row">
+      <h4>In any web page</h4>
+      {#await embedPicture(lesson, beat, link) then picture}
+        <CopyButton text={elementWith(picture)} />
+      {:catch}
+        <span role="alert">Its picture didn’t load. Check your connection, and reload the page.</span>
+      {/await}
+    </div>
+    <!-- The picture's markup is too long to show. -->
+    <pre>{elementWith('…')}</pre>
+  </div>
   {#each Object.entries(snippets) as [title, code] (title)}
     <div role="group" aria-label={title}>
       <div class="row">
@@ -76,6 +89,7 @@
   .row {
     justify-content: space-between;
     gap: 12px;
+    min-height: 40px;
     margin-block: 4px;
   }
   p {
