@@ -2,7 +2,7 @@
 import type { DesignDiagnostic, DesignJudgement } from '../../authoring/design/design.ts';
 import { exitStatusOf, notTested, wordsOf, type Verdict } from '../../text/verdict.ts';
 import type { DesignReport } from '../design/design-report.ts';
-import { paintedMark, printWarnings, type TextLocation } from './report.ts';
+import { fileAndLine, paintedMark, printWarnings, type TextLocation } from './report.ts';
 
 export const withoutClaim =
   'This design has no claim, so nothing was checked, except for hangs. Add one: claim.always(text, () => …)';
@@ -14,8 +14,8 @@ export function designStatus({ mistake, verdict }: DesignReport): 0 | 1 | 2 {
 /** A label may have line breaks, and must not pass for a line of our own. */
 export const oneLine = (text: string): string => text.replace(/[\r\n\u2028\u2029]+/g, ' ');
 
-export function located({ line, message }: DesignDiagnostic, { file, firstLine }: TextLocation): string {
-  return `${file}:${line + firstLine - 1}: ${oneLine(message)}`;
+export function located({ line, message }: DesignDiagnostic, place: TextLocation): string {
+  return `${fileAndLine(place, line)}: ${oneLine(message)}`;
 }
 
 export function printDesignWarnings({ warnings }: Pick<DesignReport, 'warnings'>, place: TextLocation): void {

@@ -9,6 +9,13 @@ export interface TextLocation {
   file: string;
   /** The line of the file that is the text’s first. */
   firstLine: number;
+  /** For a text that was put together from several files: `file:line` of its fence's opening line, and of each line after it. */
+  origins?: readonly string[];
+}
+
+/** @param line of the text, from 1; 0 is its fence's opening line. @returns `file:line`, which editors and terminals can open. */
+export function fileAndLine({ file, firstLine, origins }: TextLocation, line: number): string {
+  return origins?.[line] ?? `${file}:${line + firstLine - 1}`;
 }
 
 /** @returns the exit status of a text: 2 if it has diagnostics, and 0 for an illustration, which claims nothing. */
@@ -18,22 +25,22 @@ export function exitStatus({ played, headline }: Pick<Proof, 'played' | 'headlin
 }
 
 /** @returns the diagnostics with their suggestions, each with a `file:line` that editors and terminals can open. */
-export function diagnosticLines({ played }: Pick<Proof, 'played'>, { file, firstLine }: TextLocation): string[] {
+export function diagnosticLines({ played }: Pick<Proof, 'played'>, place: TextLocation): string[] {
   return played.diagnostics.map(({ line, message, headline = message, notes = [], suggestion, replacesText }) => {
     const says = replacesText ? [headline, ...notes].join('\n  ') : message;
     const [first = '', ...more] = suggestion?.split('\n') ?? [];
     const what = replacesText ? 'try this for the whole text' : 'try';
     const tip = more.length === 0 ? first : ['', first, ...more].join('\n    ');
-    return `${file}:${line + firstLine - 1}: ${says}${suggestion === undefined ? '' : `\n  ${what}: ${tip}`}`;
+    return `${fileAndLine(place, line)}: ${says}${suggestion === undefined ? '' : `\n  ${what}: ${tip}`}`;
   });
 }
 
 /** Writes to standard error, so that it never mixes with a figure or JSON. */
 export function printWarnings(
   { warnings = [] }: { warnings?: readonly Omit<LineWarning, 'code'>[] },
-  { file, firstLine }: TextLocation,
+  place: TextLocation,
 ): void {
-  for (const { line, says } of warnings) writeErr(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
+  for (const { line, says } of warnings) writeErr(`${fileAndLine(place, line)}: warning: ${says}\n`);
 }
 
 /** Points at the fence's opening line, which is the one before its text. */
@@ -56,11 +63,11 @@ export function paintedMark(verdict: Verdict, color: boolean): string {
 /** @returns a line for each `expect`, and then one for each piece of evidence that is missing. */
 export function resultLines(
   { expected, untested }: Pick<Proof, 'expected' | 'untested'>,
-  { file, firstLine }: TextLocation,
+  place: TextLocation,
   color: boolean,
 ): string[] {
   const located = (line: number, verdict: Verdict, words: string): string =>
-    `${file}:${line + firstLine - 1}: ${paintedMark(verdict, color)} ${words}`;
+    `${fileAndLine(place, line)}: ${paintedMark(verdict, color)} ${words}`;
   // The line that follows gives the reason, so it isn't said twice.
   const isSaidBelow = (says: string): boolean => untested.some((gap) => says.endsWith(gap.says));
   return [
@@ -76,13 +83,9 @@ export function resultLines(
 }
 
 /** @returns a line for each warning that qualifies the verdict. */
-export function caveatLines(
-  caveats: readonly LineWarning[],
-  { file, firstLine }: TextLocation,
-  color: boolean,
-): string[] {
+export function caveatLines(caveats: readonly LineWarning[], place: TextLocation, color: boolean): string[] {
   return caveats.map(
-    ({ line, says }) => `${file}:${line + firstLine - 1}: ${color ? inColour(colours['!'], '!') : '!'} ${says}`,
+    ({ line, says }) => `${fileAndLine(place, line)}: ${color ? inColour(colours['!'], '!') : '!'} ${says}`,
   );
 }
 
