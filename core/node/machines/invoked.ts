@@ -24,6 +24,7 @@ import { followRetries, progressReporter, retryProgress, withProgress, type Work
 import { isFinal, markFinal, marksSoFar } from './repeats.ts';
 import { isVisibleWrite } from './request-method.ts';
 import { Stack, type Prepare } from './work.ts';
+import { needingVersion5, requireVersion5 } from './xstate-version.ts';
 
 export interface WorkArgs<Input = NonReducibleUnknown> {
   input: Input;
@@ -154,7 +155,7 @@ export function actorOf<Output, Input>(name: string, work: object, initial: Work
     const outermost = { attempt: 1, reportProgress: progressReporter(invocation.self, initial) };
     return run({ ...outermost, ...invocation }) as Promise<Output>;
   });
-  const logic = withProgress(promise, initial);
+  const logic = needingVersion5(withProgress(promise, initial));
   if (httpCalls.has(work)) httpCalls.set(logic, httpCalls.get(work)!);
   return Object.assign(logic, { zootropeWrappers: [name, ...inner] });
 }
@@ -162,6 +163,7 @@ export function actorOf<Output, Input>(name: string, work: object, initial: Work
 /** @throws {ArgumentError} for anything but `InvokedWork`. */
 export function runnerOf(work: object, wrapper: string): Job {
   if (isActorLogic(work)) {
+    requireVersion5(work, `the work of ${wrapper}`);
     return isPromiseLogic(work) ? runnerOf(work.config as Job, wrapper) : (invocation) => runChild(work, invocation);
   }
   if (typeof work !== 'function') refuse(work, `the work of ${wrapper}`, 'a function or actor logic');

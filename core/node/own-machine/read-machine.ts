@@ -13,6 +13,7 @@ import { isJson, type MachineFile } from '../../embedding/fence/machine-file.ts'
 import { placeDiagram } from './place-diagram.ts';
 import { sourceLabels } from './source-labels.ts';
 import { upgradeConfig } from './upgrade-config.ts';
+import { isVersion6 } from './version-6.ts';
 
 export interface LoadRequest extends MachineFile {
   /** The file as its user wrote it, for messages. */
@@ -69,6 +70,8 @@ async function read(request: LoadRequest): Promise<LoadResult> {
   const value = all[name];
   if (isVersion4Machine(value))
     throw new UsageError(`${fileName} has a machine of XState 4; export its config (machine.config) instead`);
+  if (isVersion6(value as object))
+    throw new UsageError(`${fileName} has a machine of XState 6, which Zootrope can't draw; it needs XState 5`);
   if (has(value, 'transitions'))
     throw new UsageError(`${fileName} has a serialized machine; save machine.config instead`);
   const { machine, warning } = machineOf(value as object);
