@@ -22,10 +22,14 @@ export function readDesign(source: string): FenceSpec {
   const { text, settings, mistakes = [] } = splitSettings(source.slice(0, codeAt));
   const strays = straySettings(settings, ['at', 'caption'], 'a design, which takes "at" and "caption"');
   const code = text + source.slice(codeAt);
+  const { design } = settings;
+  const named = design
+    ? [diagnosticAt(design.line, 'invalid-setting', `only a fence can name a file; use ${design.value} itself`)]
+    : [];
   return {
     text: code,
     settings,
-    mistakes: [...mistakes, ...strays, ...(fenceLines(code).length > 0 ? [] : mistakenCaption(code))],
+    mistakes: [...mistakes, ...named, ...strays, ...(fenceLines(code).length > 0 ? [] : mistakenCaption(code))],
   };
 }
 

@@ -112,17 +112,27 @@ test('a primer’s beat is played to its goal, unless the fence has presses of i
   expect(() => drawn(`${fence}\ndo: run=1@1000`)).toThrow('✗ expect harm');
 });
 
-test('both drawings name the fault beside a long name, and the verdict follows the claim that it answers', () => {
+test('both drawings name the fault beside a long name, and the caption says what happened', () => {
   const html = drawn(
     'caption: Our outage\nbilling-1 and bo take /a, work 4.5 s, write the report\n2 s: pause billing-1 for 20 s\nexpect a late write',
     { steps: false },
   );
   for (const drawing of html.split('<svg').slice(1)) expect(drawing).toContain('>frozen for 20 s<');
-  expect(html).toContain('<figcaption dir="auto">Our outage. Ana writes the report over Bo’s, at 22 s.</figcaption>');
+  expect(html).toContain(
+    '<figcaption dir="auto">Our outage. billing-1 writes the report over bo’s, at 22 s.</figcaption>',
+  );
 });
 
 test('a storm’s caption leads with the calls that still wait', () => {
   expect(drawn('lesson: how-retries-work/storm', { steps: false })).toMatch(
     /\d+ calls are still waiting at the end, and only/,
   );
+});
+
+test('a figure says what each true expectation found, and names only one that is false', () => {
+  const run = 'ana and bo take /a, work 4.5 s, write the report\n2 s: pause ana for 20 s';
+  const html = drawn(`${run}\nexpect bo holds the lock\nexpect a late write`);
+  expect(html).toMatch(/>Bo has the lock at [\d.]+ s\. Ana writes the report over Bo’s, at 22 s\.<\/figcaption>/);
+  expect(html).not.toMatch(/Expected|True\./);
+  expect(drawn(`${run}\nexpect no late write`, { strict: false })).toContain('>Expected: no late write. Not true.');
 });

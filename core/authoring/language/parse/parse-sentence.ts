@@ -27,6 +27,8 @@ export type Sentence =
  * @throws {ParseError}
  */
 export function parseSentence(line: string, names: readonly string[], elapsed: Elapsed = unknownStart): Sentence {
+  if (/^design\s*:\s*\S*\.[cm]?[jt]s\b/i.test(line))
+    throw syntaxError('Only a fence in your docs can read a design’s file. Here, choose JavaScript and paste its code');
   if (isNote(line)) return { note: parseNote(line, elapsed) };
   const setting = zooCfgSetting(line);
   if (setting) return { setting };
