@@ -105,6 +105,11 @@ declare module 'zootrope:exercises' {
   export const exercises: Readonly<Record<string, () => Promise<import('./exercise/outcome.ts').PreparedExercise>>>;
 }
 
+/** What the design editor completes; made by web/build/design-words.ts. */
+declare module 'zootrope:design-words' {
+  export const words: readonly import('./editor/code/vocabulary.ts').ApiWord[];
+}
+
 /** Made by web/build/plugins/guest.ts. */
 declare module 'virtual:*guest' {
   const script: string;

@@ -28,7 +28,7 @@ test('the recorded run is stepped beside its code, and an altered one is refused
   const reply = page.getByRole('button', { name: /no such znode/ });
   await expect(reply).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
   await reply.click();
-  await expect(page.locator('.line.current')).toContainText('zk.exists');
+  await expect(page.locator('.cm-current')).toContainText('zk.exists');
   await expect(page.getByRole('textbox', { name: 'The design' })).not.toBeEditable();
   expect(await violations(page)).toEqual([]);
 

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { button } from './column-page.ts';
+import { textOf } from './editor.ts';
 import { violations } from './violations.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -49,11 +50,11 @@ test('code survives what another tab presses and types', async ({ page, context 
   await button(other, 'Time the work').click();
   await type(code(other), '// there', true);
   await page.reload();
-  await expect(code(page)).toHaveValue('// here');
+  await expect.poll(() => textOf(code(page))).toBe('// here');
   await button(page, 'Restore my code').click();
-  await expect(code(page)).toHaveValue('// there');
+  await expect.poll(() => textOf(code(page))).toBe('// there');
   await button(page, 'Restore my code').click();
-  await expect(code(page)).toHaveValue('// here');
+  await expect.poll(() => textOf(code(page))).toBe('// here');
 });
 
 test('a text survives an edited example, Undo and another tab', async ({ page, context }) => {
@@ -89,9 +90,9 @@ test('what 0.8.0 stored becomes drafts', async ({ page }) => {
   await type(text(page), ' ');
   await expect(drafts(page)).toContainText('mia takes /mine');
   await page.goto(exercise);
-  await expect(code(page)).toHaveValue('// new');
+  await expect.poll(() => textOf(code(page))).toBe('// new');
   await button(page, 'Restore my code').click();
-  await expect(code(page)).toHaveValue('// old');
+  await expect.poll(() => textOf(code(page))).toBe('// old');
 });
 
 for (const address of [exercise, 'write.html', 'write-design.html'])

@@ -2,7 +2,7 @@
 import type { EditorView } from '@codemirror/view';
 import type { Locator } from 'playwright';
 
-type EditorElement = HTMLTextAreaElement & { cmTile?: { root: { view: EditorView } } };
+export type EditorElement = HTMLTextAreaElement & { cmTile?: { root: { view: EditorView } } };
 
 /** CodeMirror renders only the lines in view, so this asks for its document, in the way of `EditorView.findFromDOM`. */
 export function textOf(editor: Locator): Promise<string> {

@@ -1,5 +1,6 @@
 import { expect, test, type Page } from 'playwright/test';
 import { button, openFigure, verdictIn } from './column-page.ts';
+import { textOf } from './editor.ts';
 import { caption, watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
 
@@ -49,8 +50,8 @@ test('the freeze falls between the check and the write, and the reader drags it'
   await button(exercise(page), 'Check the lock first').click();
   await expect(verdict(page)).toContainText('The check passes. Ana freezes for 16 s between lines 3 and 4.');
   await expect(verdict(page)).toContainText('Broken.');
-  await expect(exercise(page).locator('.line.check')).toContainText('lock.state');
-  await expect(exercise(page).locator('.line.harm')).toContainText('report.write');
+  await expect(exercise(page).locator('.cm-line.cm-check')).toContainText('lock.state');
+  await expect(exercise(page).locator('.cm-line.cm-harm')).toContainText('report.write');
   await handle.press('ArrowLeft');
   await expect(verdict(page)).toContainText('It held in this run. That was luck');
   await handle.press('End');
@@ -129,6 +130,7 @@ test('typed code is judged, and survives a press, a reload and a link', { tag: '
   await run(page, code);
   await expect(page.getByRole('list', { name: 'Your logs' })).toContainText('<b>hi</b>');
   await editor(page).press('ArrowLeft');
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(exercise(page).getByRole('textbox').last()).toBeFocused();
   await button(exercise(page), 'Time the work').click();
@@ -139,7 +141,7 @@ test('typed code is judged, and survives a press, a reload and a link', { tag: '
   await button(exercise(page), 'Reset').click();
   await page.reload();
   await button(exercise(page), 'Restore my code').click();
-  await expect(editor(page)).toHaveValue(code);
+  await expect.poll(() => textOf(editor(page))).toBe(code);
   await page.goto('about:blank');
   // The exercise has replaced beat 6.
   await page.goto('two-holders.html#6&code=await+work()');
@@ -147,7 +149,7 @@ test('typed code is judged, and survives a press, a reload and a link', { tag: '
   await button(exercise(page), 'Run my code').click();
   await expect(verdict(page)).toContainText('Broken.');
   await button(exercise(page), 'Restore my code').click();
-  await expect(editor(page)).toHaveValue(code);
+  await expect.poll(() => textOf(editor(page))).toBe(code);
 });
 
 test('runaway code ends with one line, and the next attempt works', async ({ page }) => {

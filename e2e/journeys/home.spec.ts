@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
 import { pathSteps, stepOf } from '../../lessons/extras/path.ts';
 import { button, goToTheEnd, nextLink, openFigure } from './column-page.ts';
+import { textOf } from './editor.ts';
 import { isMoving } from './is-moving.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
@@ -110,7 +111,9 @@ test('a symptom finds a design, and a query that nothing fits is offered the wri
   await field(page).fill('stale cache never purged');
   await expect(offer).toBeHidden();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: 'Your design' })).toHaveValue(/^\/\/ A cache that is cleared/);
+  await expect
+    .poll(() => textOf(page.getByRole('textbox', { name: 'Your design' })))
+    .toMatch(/^\/\/ A cache that is cleared/);
 });
 
 test('a few words find lessons, by keyboard', async ({ page }) => {

@@ -77,7 +77,7 @@ function findLabels(page: Page, within: string): Promise<JSHandle<Screen<PageLab
     const [walker, range] = [document.createTreeWalker(root, NodeFilter.SHOW_TEXT), new Range()];
     while (walker.nextNode()) {
       const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
-      if (text === '' || parent.closest('textarea') || isOnlySpoken(parent)) continue;
+      if (text === '' || parent.closest('textarea, .cm-content') || isOnlySpoken(parent)) continue;
       if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       range.selectNode(walker.currentNode);
       // A range ignores `textLength`.

@@ -1,5 +1,6 @@
 /** What stands in a lesson's column besides its prose and its figures. */
 import { expect, type Locator, type Page, test } from 'playwright/test';
+import { textOf } from './editor.ts';
 import { watchForTrouble } from './page.ts';
 
 const unitWith = (page: Page, selector: string): Locator => page.locator('figure', { has: page.locator(selector) });
@@ -84,7 +85,7 @@ test('on a phone, the exercise opens a link’s code, judges it, and keeps the r
   await page.goto(`timing-not-load.html#14&${new URLSearchParams({ code: linked })}`);
   const unit = unitWith(page, '.exercise');
   const editor = unit.getByRole('textbox');
-  await expect(editor).toHaveValue(linked);
+  await expect.poll(() => textOf(editor)).toBe(linked);
   const typed = linked.replace('1', '2');
   await editor.fill(typed);
   await editor.press('Control+Enter');
@@ -92,5 +93,5 @@ test('on a phone, the exercise opens a link’s code, judges it, and keeps the r
   await expect(unit.locator('.beat-stage')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   await page.reload();
-  await expect(editor).toHaveValue(typed);
+  await expect.poll(() => textOf(editor)).toBe(typed);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'playwright/test';
 import { chapters, rulesPageOf, stepsIn } from '../../lessons/extras/path.ts';
 import { route } from '../../lessons/extras/route.ts';
+import { textOf } from './editor.ts';
 import { violations } from './violations.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -27,7 +28,7 @@ test('a part ends with a checklist to copy, and a design to break', async ({ pag
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
   const code = await page.getByRole('region', { name: 'The design' }).textContent();
   await page.getByRole('link', { name: 'Open the design' }).click();
-  await expect(page.getByRole('textbox')).toHaveValue(code!);
+  await expect.poll(() => textOf(page.getByRole('textbox'))).toBe(code!);
 });
 
 test('every part’s rules print on one sheet, and lead to the next part or end the path', async ({ page }) => {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from 'playwright/test';
 import { designFragment } from '../../web/address/design-link.ts';
+import { loadEditor, selectRange, setText, textOf } from './editor.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
 
@@ -33,7 +34,7 @@ async function typeAtEnd(page: Page, text: string): Promise<void> {
 test('the first design passes, the search breaks it, and its lines reproduce that @engines', async ({ page }) => {
   await page.goto('write-design.html');
   await expect(verdict(page)).toContainText('It passes as written.');
-  const code = await field(page).inputValue();
+  const code = await textOf(field(page));
   await field(page).press('ControlOrMeta+Enter');
   await expect(figure(page)).toContainText('It breaks if');
   await press(page, 'Show it as written');
@@ -43,7 +44,7 @@ test('the first design passes, the search breaks it, and its lines reproduce tha
   await press(page, 'Add to the code');
   await expect(verdict(page)).toContainText('It fails as written.');
   await page.keyboard.press('ControlOrMeta+z');
-  await expect(field(page)).toHaveValue(code);
+  await expect.poll(() => textOf(field(page))).toBe(code);
   await expect(verdict(page)).toContainText('It still breaks.');
   await open(page, withNote('From a link'));
   await expect(figure(page)).toContainText('From a link');
@@ -76,14 +77,14 @@ test('a step shows its line, a mistake keeps the last picture, and labels stay t
   );
   await expect(page.getByRole('region', { name: 'Console' })).toContainText('A: 42');
   await page.getByRole('button', { name: '<b>first</b>' }).click();
-  await expect(page.locator('.current[data-line="2"]')).toBeInViewport();
+  await expect(page.locator('.cm-current[data-line="2"]')).toBeInViewport();
   await page.keyboard.press('ArrowDown');
-  await expect(page.locator('.current[data-line="300"]')).toBeInViewport();
+  await expect(page.locator('.cm-current[data-line="300"]')).toBeInViewport();
   await typeAtEnd(page, ')');
-  await expect(page.locator('.line.error')).toHaveAttribute('data-line', '301');
+  await expect(page.locator('.cm-line.cm-error')).toHaveAttribute('data-line', '301');
   await expect(figure(page)).toContainText(/Out of date.*<b>first<\/b>/s);
   await page.keyboard.press('Tab');
-  await expect(field(page)).toHaveValue(/\) {2}$/);
+  await expect.poll(() => textOf(field(page))).toMatch(/\) {2}$/);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(field(page)).not.toBeFocused();
@@ -117,35 +118,36 @@ for (const [width, height] of [
 test('a wrapped line keeps its indentation, and a click on it puts the caret there', async ({ page }) => {
   const code = `{\n      // ${'word '.repeat(30)}\n      const x = [${'1, '.repeat(40)}'target'];\n}`;
   await open(page, code);
+  await loadEditor(field(page));
   const lefts = await page
-    .locator('[data-line="2"] .comment')
+    .locator('[data-line="2"] .cm-comment')
     .evaluate((span) => [...span.getClientRects()].map(({ left }) => left));
   expect(lefts.at(-1)).toBeGreaterThan(lefts[0]!);
-  const { x, y, height } = (await page.locator('[data-line="3"] .string').boundingBox())!;
+  const { x, y, height } = (await page.locator('[data-line="3"] .cm-string').boundingBox())!;
   await page.mouse.click(x + 1, y + height / 2);
   await page.keyboard.type('_');
-  await expect(field(page)).toHaveValue(code.replace("'target'", "_'target'"));
+  await expect.poll(() => textOf(field(page))).toBe(code.replace("'target'", "_'target'"));
 });
 
 test('a draft survives a reload, an example, a link, Back and another tab', async ({ page, context }) => {
   await open(page, '// M');
   await typeAtEnd(page, 'ine');
   await page.reload();
-  await expect(field(page)).toHaveValue('// Mine');
+  await expect.poll(() => textOf(field(page))).toBe('// Mine');
   await picker(page).selectOption({ index: 1 });
-  await expect(field(page)).toHaveValue(/participant/);
+  await expect.poll(() => textOf(field(page))).toMatch(/participant/);
   await typeAtEnd(page, '//');
   await page.goBack();
-  await expect(field(page)).toHaveValue('// Mine');
+  await expect.poll(() => textOf(field(page))).toBe('// Mine');
   await typeAtEnd(page, ' ');
   const other = await context.newPage();
   await other.goto('write-design.html#design=1.eJw');
   await expect(other.getByRole('alert')).toContainText('damaged');
   await typeAtEnd(other, 'there');
-  await expect(field(other)).toHaveValue('// Mine there');
+  await expect.poll(() => textOf(field(other))).toBe('// Mine there');
   await typeAtEnd(page, 'here');
   await open(page, '// Theirs');
-  await expect(field(page)).toHaveValue('// Theirs');
+  await expect.poll(() => textOf(field(page))).toBe('// Theirs');
   await expect(picker(page).locator('optgroup option')).toHaveText([/Mine here/, /Mine there/, /Draft/]);
 });
 
@@ -157,7 +159,7 @@ test('Stop and an edit end a search, and a quiet one says what it tried', async 
   await expect(verdict(page)).toContainText(/Stopped after.*tried/is);
   await press(page, 'Break it');
   await expect(page.getByRole('progressbar')).toBeVisible();
-  await field(page).fill(withNote('Alone'));
+  await setText(field(page), withNote('Alone'));
   await expect(verdict(page)).toContainText('claims nothing');
   await press(page, 'Break it');
   await expect(verdict(page)).toContainText(/No counterexample found.*tried/is);
@@ -178,7 +180,7 @@ test('a search names the race, finds another, and repeats the assumptions', asyn
 test('a stuck worker is stopped, and the next edit runs', async ({ page }) => {
   await open(page, 'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);');
   await expect(verdict(page)).toContainText('We stopped your code');
-  await field(page).fill(withNote('Running again'));
+  await setText(field(page), withNote('Running again'));
   await expect(figure(page)).toContainText('Running again');
 });
 
@@ -186,13 +188,9 @@ test.describe('once a design has been broken', () => {
   const heading = (page: Page) => verdict(page).getByRole('heading');
 
   async function replace(page: Page, old: string, text: string): Promise<void> {
-    const from = (await field(page).inputValue()).indexOf(old);
+    const from = (await textOf(field(page))).indexOf(old);
     expect(from, old).toBeGreaterThanOrEqual(0);
-    await field(page).focus();
-    await field(page).evaluate(
-      (area: HTMLTextAreaElement, [from, to]) => area.setSelectionRange(from, to),
-      [from, from + old.length],
-    );
+    await selectRange(field(page), from, from + old.length);
     await page.keyboard.insertText(text);
   }
 
@@ -220,8 +218,7 @@ test.describe('once a design has been broken', () => {
     const caption = figure(page).getByRole('heading');
     await expect(caption).toHaveText('It breaks if Worker A freezes at 2 s for 11 s.');
     const whole = { ratio: 0.99 };
-    for (const part of [page.locator('.line.changed'), heading(page), caption])
-      await expect(part).toBeInViewport(whole);
+    for (const part of [page.locator('.cm-changed'), heading(page), caption]) await expect(part).toBeInViewport(whole);
 
     await replace(page, 'read() {', 'read(token) { this.fence(token);');
     await expect(caption).toBeVisible();
@@ -230,7 +227,7 @@ test.describe('once a design has been broken', () => {
     await expect(heading(page)).toHaveText('Your fix holds.', { timeout: 300_000 });
     await expect(verdict(page)).toHaveAttribute('data-mark', 'holds');
     await expect(caption).toContainText('It survives even if');
-    const repaired = page.locator('.line.changed', { hasText: 'ledger.read' });
+    const repaired = page.locator('.cm-changed', { hasText: 'ledger.read' });
     for (const part of [repaired, heading(page), caption]) await expect(part).toBeInViewport(whole);
 
     const caveat = verdict(page).getByText('The search assumed');
@@ -267,6 +264,31 @@ test.describe('once a design has been broken', () => {
 
     await picker(page).selectOption({ index: 0 });
     await expect(heading(page)).toHaveText('It passes as written.');
+  });
+
+  test('Stop straight after an edit keeps the search from starting', async ({ page }) => {
+    await page.goto('write-design.html#example=last-seat');
+    await press(page, 'Break it');
+    await expect(heading(page)).toHaveText('It breaks.');
+    await replace(page, 'claim.always', 'assume({ startAt: false });\n// claim.always');
+    await replace(page, '!(mia.hasSeat && noor.hasSeat)', '// !(mia.hasSeat && noor.hasSeat)');
+    await expect(heading(page)).toHaveText('No counterexample found.');
+    // The pause after an edit is too short for a press from outside the page.
+    await page.evaluate(() =>
+      document.querySelector('[role=textbox]')!.addEventListener('keyup', () => {
+        document.querySelector<HTMLElement>('[aria-label=Verdict] button')!.click();
+      }),
+    );
+    await page.keyboard.press('Enter');
+    await expect(heading(page)).toHaveText('Stopped after 0 runs.');
+  });
+
+  test('a phone shows the whole of both buttons of a counterexample', async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 660 });
+    await page.goto('write-design.html#example=lease');
+    await press(page, 'Break it');
+    for (const name of ['Add to the code', 'Find another'])
+      await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
   });
 
   test('a claim that can’t be false is no repair', async ({ page }) => {

@@ -20,7 +20,7 @@ export function designPages(release: Release, tab: Tab): Probe[] {
 async function visit(tab: Tab, { link, storage, choose }: DesignPage, expected?: Observation): Promise<Observation> {
   const { page } = tab;
   await tab.open(link, storage);
-  await page.locator('textarea').waitFor();
+  await page.getByRole('textbox').waitFor();
   // An example's code is ours, and may change. The page has an alert if the example is gone.
   if (link.includes('example=')) return { wrong: await alertsOn(page) };
   if (choose !== undefined) {

@@ -1,6 +1,7 @@
 /** `pages.json`: links, elements and stored data, each with what its page has to show. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright';
+import type { EditorElement } from '../journeys/editor.ts';
 import type { Story } from '../../lessons/kit/story/story.ts';
 import type { Probe } from './probe.ts';
 import type { Observation, Release } from './release.ts';
@@ -93,7 +94,8 @@ export function codeOn(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const figures = [...document.querySelectorAll('figure.unit')];
     const shown = figures.find((figure) => figure.checkVisibility() && figure.getBoundingClientRect().top > -1);
-    return [...(shown ?? document).querySelectorAll('textarea')].map(({ value }) => value);
+    const editors = (shown ?? document).querySelectorAll<EditorElement>('textarea, .cm-content');
+    return [...editors].map((editor) => editor.cmTile?.root.view.state.doc.toString() ?? editor.value);
   });
 }
 

@@ -1,5 +1,6 @@
 import { chartTargets } from './charts/charts.ts';
 import { designThumbnailTargets } from './design-thumbnail.ts';
+import { designWordTargets } from './design-words.ts';
 import { exerciseTargets } from './exercises.ts';
 import { figureTargets } from './figures.ts';
 import { glossaryTargets } from './glossary.ts';
@@ -31,6 +32,7 @@ export function siteTargets(root: string): Targets {
     ...openingTakeTargets(root),
     ...thumbnailTargets(root),
     ...designThumbnailTargets,
+    ...designWordTargets(root),
     ...figureTargets(root),
     ...viewTargets(root),
     ...chartTargets(root),

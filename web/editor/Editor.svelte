@@ -34,8 +34,12 @@
     indents?: boolean;
     /** Set once CodeMirror has taken over. */
     view?: EditorView | undefined;
-    /** Without it, the text is read-only. The textarea passes no update. */
-    oninput?: ((text: string, update?: ViewUpdate) => void) | undefined;
+    /**
+     * Without it, the text is read-only. The textarea passes only the text.
+     *
+     * @param isReplacement Undo or Redo has crossed a change that the page made, so the text may belong to another draft.
+     */
+    oninput?: ((text: string, update?: ViewUpdate, isReplacement?: boolean) => void) | undefined;
     /** Called for Ctrl+Enter. */
     onrun?: (() => void) | undefined;
   }
@@ -115,7 +119,7 @@
       extensions,
       isReadOnly: !oninput,
       takesTab: () => canIndent && isEditing,
-      onedit: (update) => edit(update.state.doc.toString(), update),
+      onedit: (update, isReplacement) => edit(update.state.doc.toString(), update, isReplacement),
       onrun: () => onrun?.(),
     });
     commands.setAttributes(created, attributes);
@@ -130,10 +134,10 @@
     flushSync();
   }
 
-  function edit(next: string, update?: ViewUpdate): void {
+  function edit(next: string, update?: ViewUpdate, isReplacement?: boolean): void {
     typed = next;
     isEditing = true;
-    oninput?.(next, update);
+    oninput?.(next, update, isReplacement);
   }
 
   function onkeydown(event: KeyboardEvent): void {

@@ -1,7 +1,15 @@
 /** The part of every editor that needs CodeMirror. Only Editor.svelte imports it, and lazily. */
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
-import { history, historyKeymap, indentLess, indentMore, isolateHistory, standardKeymap } from '@codemirror/commands';
-import { type Diagnostic, nextDiagnostic, setDiagnostics } from '@codemirror/lint';
+import {
+  history,
+  historyKeymap,
+  indentLess,
+  indentMore,
+  invertedEffects,
+  isolateHistory,
+  standardKeymap,
+} from '@codemirror/commands';
+import { type Diagnostic, diagnosticCount, nextDiagnostic, setDiagnostics } from '@codemirror/lint';
 import {
   Annotation,
   type ChangeSpec,
@@ -9,6 +17,7 @@ import {
   EditorState,
   type Extension,
   Prec,
+  StateEffect,
   type Text,
   type TransactionSpec,
 } from '@codemirror/state';
@@ -23,11 +32,13 @@ interface ViewOptions {
   isReadOnly: boolean;
   takesTab: () => boolean;
   /** Not called for `setText`. */
-  onedit: (update: ViewUpdate) => void;
+  onedit: (update: ViewUpdate, isReplacement: boolean) => void;
   onrun: () => void;
 }
 
 const fromPage = Annotation.define<true>();
+/** Unlike an annotation, it is still there when the page's change is undone or redone. */
+const replaced = StateEffect.define();
 const attributes = new Compartment();
 
 export function createView(parent: HTMLElement, options: ViewOptions): EditorView {
@@ -39,6 +50,7 @@ export function createView(parent: HTMLElement, options: ViewOptions): EditorVie
       Prec.highest(keymap.of(['Ctrl-Enter', 'Meta-Enter'].map((key) => ({ key, run })))),
       extensions,
       history(),
+      invertedEffects.of(({ effects }) => effects.filter((effect) => effect.is(replaced))),
       autocompletion({ icons: false }),
       keymap.of([
         {
@@ -56,7 +68,9 @@ export function createView(parent: HTMLElement, options: ViewOptions): EditorVie
       attributes.of([]),
       theme,
       EditorView.updateListener.of((update) => {
-        if (update.transactions.some((each) => each.docChanged && !each.annotation(fromPage))) onedit(update);
+        const edits = update.transactions.filter((each) => each.docChanged && !each.annotation(fromPage));
+        const isReplacement = edits.some(({ effects }) => effects.some((effect) => effect.is(replaced)));
+        if (edits.length > 0) onedit(update, isReplacement);
       }),
     ],
   });
@@ -74,6 +88,7 @@ export function setAttributes(view: EditorView, values: Record<string, string>):
 }
 
 export function setProblems(view: EditorView, problems: readonly EditorProblem[]): void {
+  if (problems.length === 0 && diagnosticCount(view.state) === 0) return;
   const diagnostics = problems.map((problem) => diagnosticOf(problem, view.state.doc));
   view.dispatch(setDiagnostics(view.state, diagnostics));
 }
@@ -87,6 +102,7 @@ function indent(view: EditorView): boolean {
 function replacement(state: EditorState, text: string): TransactionSpec {
   return {
     changes: changeBetween(state.doc.toString(), state.toText(text).toString()),
+    effects: replaced.of(null),
     annotations: [fromPage.of(true), isolateHistory.of('full')],
   };
 }

@@ -3,12 +3,13 @@
   import { initialOf } from '../../core/pictures/stage/paint/pen.ts';
   import { momentOf } from '../../core/pictures/stage/paint/playback.ts';
   import { valueAt } from '../../core/pictures/stage/track.ts';
+  import { callWords } from '../editor/code/call-words.ts';
+  import CodeEditor from '../editor/code/CodeEditor.svelte';
   import type { CodeAttempts } from './attempts.svelte.ts';
-  import Editor from './Editor.svelte';
 
   const { attempts, onrun }: { attempts: CodeAttempts; onrun: () => void } = $props();
   const { player, draft, verdict } = $derived(attempts);
-  const { start, titles } = $derived(attempts.prepared.task);
+  const { start, titles, calls } = $derived(attempts.prepared.task);
   const parts = $derived((['code', 'store'] as const).filter((part) => start[part] !== undefined));
   const take = $derived(verdict && attempts.runs.shown?.take);
   const isUnderWay = $derived(player.status.isUnderWay);
@@ -27,24 +28,19 @@
       .filter(({ listing }) => listing.lines.length > 0)
       .map(({ name, line }) => ({ letter: initialOf(name), at: valueAt(line, now) }));
   });
-  let root: HTMLElement;
-
-  $effect(() => {
-    // In a lesson's column the whole code is shown, and scrolling would move the page under the reader.
-    if (marks.length === 0 || root.scrollHeight <= root.clientHeight) return;
-    root.querySelector('.line.harm, .line.error, .gap')?.scrollIntoView({ block: 'nearest' });
-  });
+  const vocabulary = () => Promise.resolve(callWords(calls));
 </script>
 
-<div class="editors" bind:this={root}>
+<div class="editors">
   {#each parts as part (part)}
-    <Editor
+    <CodeEditor
       title={titles[part]!}
       text={draft.source[part]!}
       start={start[part]!}
       marks={marks.filter((mark) => mark.part === part)}
       pointers={part === 'code' ? pointers : []}
-      oninput={(text) => attempts.type(part, text)}
+      {vocabulary}
+      oninput={(text, isReplacement) => attempts.type(part, text, isReplacement)}
       {onrun}
     />
   {/each}

@@ -88,10 +88,12 @@ export class CodeAttempts {
     this.#show(version, version === this.start || this.#seen.includes(version) ? 'rest' : 'play');
   }
 
-  type(part: keyof ProgramSource, text: string): void {
+  /** @param isReplacement Undo or Redo has brought back other code, which must not overwrite the open draft. */
+  type(part: keyof ProgramSource, text: string, isReplacement: boolean): void {
     this.#leave();
     this.engine.preload(this.prepared.task.id);
-    this.draft.type(part, text);
+    if (isReplacement) this.draft.replace({ ...this.draft.source, [part]: text });
+    else this.draft.type(part, text);
     this.#show(this.current, 'rest');
   }
 

@@ -8,7 +8,7 @@ export function isTaken({ key, target, defaultPrevented, altKey, ctrlKey, metaKe
   if (key === ' ' && target.closest('button:not([data-steps]), a, summary')) return true;
   // A clicker has no other keys, so a slider doesn't get these.
   if (key.startsWith('Page') && target.matches('input[type=range], select')) return false;
-  return target.closest('dialog:not([data-debugger]), select, textarea, input') !== null;
+  return target.closest('dialog:not([data-debugger]), select, textarea, input, [contenteditable]') !== null;
 }
 
 /**

@@ -81,8 +81,8 @@ describe('in WebKit', needs(driver), () => {
 
   test('an exercise judges typed code', async () => {
     await open('two-holders.html#14');
-    await eventually(countOf, 'textarea').toBeGreaterThan(0);
-    await page.click('textarea');
+    await eventually(countOf, '.cm-content').toBeGreaterThan(0);
+    await page.click('.cm-content');
     await page.pressWithControl('a');
     await page.type('await work();\nnothing();');
     await page.pressWithControl('\n');

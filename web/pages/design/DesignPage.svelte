@@ -1,10 +1,10 @@
 <!-- The JavaScript half of the write page: a design's code, its verdict and its diagram. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { designFragment, maxLinkedCharacters } from '../../address/design-link.ts';
   import Unsaved from '../../drafts/Unsaved.svelte';
-  import Editor from '../../exercise/Editor.svelte';
+  import CodeEditor from '../../editor/code/CodeEditor.svelte';
   import DropTrace from '../trace/DropTrace.svelte';
   import LanguageSwitch from '../write/LanguageSwitch.svelte';
   import ShareButtons from '../write/ShareButtons.svelte';
@@ -20,9 +20,9 @@
   const { design }: { design: OpenDesign } = $props();
   const runner = new DesignRunner();
   const isPhone = new MediaQuery('(max-width: 900px)');
-  let editor = $state<ReturnType<typeof Editor>>();
+  let editor = $state<ReturnType<typeof CodeEditor>>();
   let diagram = $state<ReturnType<typeof Diagram>>();
-  let codeBox = $state<HTMLElement>();
+  let codeBox: HTMLElement;
   let result: HTMLElement;
   let step = $state<number>();
   let shared = $state('');
@@ -45,6 +45,7 @@
   $effect(() => {
     void edition;
     untrack(() => runner.clear(design.counterexample));
+    codeBox.scrollTo({ top: 0 });
     $effect(() => {
       const typed = code;
       untrack(() => runner.draw(typed));
@@ -67,18 +68,20 @@
     if (isAnswered) result.scrollIntoView({ block: 'nearest' });
   });
 
-  function edit(text: string): void {
-    design.edit(text);
+  function edit(text: string, isReplacement = false): void {
+    if (isReplacement) design.reopen(text);
+    else design.edit(text);
     // On a phone, the edit, its verdict and the diagram's heading then share the screen.
-    if (isPhone.current) codeBox?.scrollIntoView({ block: 'start' });
+    if (isPhone.current) codeBox.scrollIntoView({ block: 'start' });
   }
 
   const goToLine = (line: number) => editor?.goTo(line);
 
-  function addLines(lines: string[]): void {
+  async function addLines(lines: string[]): Promise<void> {
     const before = code;
-    editor?.replaceFrom(before.length, `${before.endsWith('\n') ? '' : '\n'}\n${lines.join('\n')}\n`);
+    edit(`${before}${before.endsWith('\n') ? '' : '\n'}\n${lines.join('\n')}\n`);
     added = { before, after: code };
+    await tick();
     goToLine(code.split('\n').length);
   }
 
@@ -110,22 +113,20 @@
         {design.linkProblem} The code below isn’t from the link.
       </p>{/if}
     {#if design.drafts.hasUnsaved}<Unsaved />{/if}
-    <!-- Another design gets a new field, so that Undo can't mix the two. -->
-    {#key edition}
-      <div class="code stack" bind:this={codeBox}>
-        <Editor
-          bind:this={editor}
-          title="Your design"
-          text={code}
-          start={runner.brokenCode}
-          {marks}
-          {currentLine}
-          isLive
-          oninput={edit}
-          onrun={() => runner.startSearch()}
-        />
-      </div>
-    {/key}
+    <div class="code stack" bind:this={codeBox}>
+      <CodeEditor
+        bind:this={editor}
+        title="Your design"
+        text={code}
+        start={runner.brokenCode}
+        {marks}
+        {currentLine}
+        isLive
+        vocabulary={async () => (await import('zootrope:design-words')).words}
+        oninput={edit}
+        onrun={() => runner.startSearch()}
+      />
+    </div>
   </div>
   <div class="result stack" class:found={shown?.sequence.heading} bind:this={result}>
     <Verdict
@@ -134,7 +135,7 @@
       bind:showsWritten
       online={goToLine}
       onadd={addLines}
-      onundo={added?.after === code ? () => editor?.replaceFrom(added!.before.length, '') : undefined}
+      onundo={added?.after === code ? () => edit(added!.before) : undefined}
     />
     {#if shown}
       <Diagram

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { designFragment, maxLinkedCharacters } from '../../address/design-link.ts';
-  import Editor from '../../exercise/Editor.svelte';
+  import CodeEditor from '../../editor/code/CodeEditor.svelte';
   import Tabs from '../../views/Tabs.svelte';
   import ChooseTrace from '../trace/ChooseTrace.svelte';
   import KeyEvents from '../trace/KeyEvents.svelte';
@@ -18,7 +18,7 @@
   let part = $state<keyof typeof parts>('code');
   let isReal = $state(true);
   let step = $state<number>();
-  let editor = $state<ReturnType<typeof Editor>>();
+  let editor = $state<ReturnType<typeof CodeEditor>>();
 
   const shown = $derived(isReal ? runs.real : runs.simulated);
   /** The page has its own label. */
@@ -68,7 +68,7 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <section class="stack" aria-label={parts[part]} tabindex={part === 'code' ? undefined : 0}>
       {#if part === 'code'}
-        <Editor bind:this={editor} title="The design" text={code} marks={marksOf(verdict)} {currentLine} isLive />
+        <CodeEditor bind:this={editor} title="The design" text={code} marks={marksOf(verdict)} {currentLine} isLive />
       {:else}
         <div class="comparison">
           {#each runs.comparison.claims as { text, real, simulated }, at (at)}

@@ -1,5 +1,6 @@
 <!-- What the run or the search found, and the button that starts and stops the search. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { SummaryParagraph } from '../../../core/authoring/design/search/summary.ts';
   import { counted } from '../../../core/text/count.ts';
   import type { DesignRunner } from './design-runner.svelte.ts';
@@ -66,20 +67,19 @@
     {#if verdict.hint}<p class="muted">{verdict.hint}</p>{/if}
     <Notes notes={verdict.notes} {online} />
     {@render paragraphs(summary.filter((paragraph) => !isFolded(paragraph)))}
-    {#if needsLongerSearch}{@render searchFurther()}{/if}
-    {#if found}
-      {#each found.notes as text (text)}<p>{text}</p>{/each}
-      {@render offer(found.lines)}
-    {/if}
+    {#if needsLongerSearch && !found}{@render searchFurther()}{/if}
+    {#each found?.notes ?? [] as text (text)}<p>{text}</p>{/each}
     {#if caveats?.length}
       <details>
         <summary>What the search {summary.length > 0 ? 'tried and assumed' : 'assumed'}</summary>
         {@render paragraphs(caveats)}
-        {#if summary.length > 0 && !needsLongerSearch}{@render searchFurther()}{/if}
+        {#if summary.length > 0 && !needsLongerSearch && !found}{@render searchFurther()}{/if}
       </details>
     {/if}
-    {#if summary.length === 0}{@render searchFurther()}{/if}
+    {#if summary.length === 0 && !found}{@render searchFurther()}{/if}
   </div>
+  <!-- The details scroll, and on a phone they would hide these buttons. -->
+  {#if found}{@render offer(found.lines, searchFurther)}{/if}
 </section>
 
 {#snippet paragraphs(list: readonly Omit<SummaryParagraph, 'topic'>[])}
@@ -97,10 +97,13 @@
   {/if}
 {/snippet}
 
-{#snippet offer(code: string[])}
+{#snippet offer(code: string[], more?: Snippet)}
   <div class="offer row wrap">
     <code>{code.join('\n')}</code>
-    <button type="button" class="chip no-print" onclick={() => onadd(code)}>Add to the code</button>
+    <div class="row wrap">
+      <button type="button" class="chip no-print" onclick={() => onadd(code)}>Add to the code</button>
+      {@render more?.()}
+    </div>
   </div>
 {/snippet}
 
@@ -157,6 +160,7 @@
     width: calc(100% - 132px);
   }
   .offer {
+    flex: none;
     margin: 6px 0;
     border-radius: 10px;
     padding: 6px 6px 6px 12px;
@@ -165,6 +169,7 @@
   code {
     font: 13px/20px var(--mono);
     white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
   .chip {
     height: 40px;

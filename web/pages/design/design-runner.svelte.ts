@@ -104,6 +104,8 @@ export class DesignRunner {
   }
 
   stopSearch(): void {
+    // Straight after an edit, the search is still to come. The run as written goes on.
+    if (!this.search && this.#needsSearch()) this.search = { state: 'stopped', options: {}, isAutomatic: true };
     if (this.search?.state !== 'running') return;
     clearTimeout(this.#pause);
     this.#latest = undefined;
@@ -124,7 +126,7 @@ export class DesignRunner {
   }
 
   async #judge(): Promise<void> {
-    if (!(await this.#run('draw')) || !this.#needsSearch()) return;
+    if (!(await this.#run('draw')) || !this.#needsSearch() || this.search) return;
     this.search = { state: 'running', options: {}, isAutomatic: true };
     this.#pause = setTimeout(() => void this.#finishSearch({}), searchPauseMs);
   }
@@ -170,8 +172,10 @@ export class DesignRunner {
       this.replay = reply.replay;
       this.mistake = undefined;
     } else if (reply.is === 'search') this.search = { ...this.search!, report: reply };
-    else if (this.search) this.search = { ...this.search, mistake: reply };
+    else if (job.is === 'search') this.search = { ...this.search!, mistake: reply };
     else this.mistake = reply;
+    // Now the run itself says more than that no search was made.
+    if (job.is === 'draw' && !this.#needsSearch()) this.search = undefined;
     if (!this.found) return;
     this.last = this.found.kept;
     this.brokenCode ??= job.code;

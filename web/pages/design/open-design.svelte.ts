@@ -24,6 +24,8 @@ export class OpenDesign {
   /** The last one that broke this design, or an earlier version of it. It survives a reload. */
   counterexample: KeptCounterexample | undefined;
   #draft: EditorDraft | undefined;
+  /** The designs that were open before, by their code. */
+  readonly #left = new Map<string, { choice: DesignChoice; draft: EditorDraft | undefined }>();
 
   edit(code: string): void {
     this.code = code;
@@ -32,6 +34,18 @@ export class OpenDesign {
     if (this.choice.draft === this.#draft.id && location.hash === '') return;
     this.choice = { draft: this.#draft.id };
     this.#saveVisit(addressOf(this.choice));
+  }
+
+  /** For code that Undo or Redo brings back. If it is another design's, it must not overwrite the open draft. */
+  reopen(code: string): void {
+    const left = this.#left.get(code);
+    if (!left) return this.edit(code);
+    this.counterexample = undefined;
+    this.linkProblem = '';
+    this.#show(code, left.choice, left.draft);
+    this.#saveVisit(addressOf(left.choice));
+    // The address no longer has a link's code, so that becomes a draft.
+    if (left.choice.example === undefined) this.edit(code);
   }
 
   keep(counterexample: KeptCounterexample): void {
@@ -73,7 +87,8 @@ export class OpenDesign {
   }
 
   #show(code: string, choice: DesignChoice, draft?: EditorDraft): void {
-    // A textarea does the same, and offsets must agree with it.
+    if (this.edition > 0) this.#left.set(this.code, { choice: this.choice, draft: this.#draft });
+    // The editor does the same, and offsets must agree with it.
     this.code = code.replace(/\r\n?/g, '\n');
     this.choice = choice;
     this.#draft = draft;

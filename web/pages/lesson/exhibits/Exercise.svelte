@@ -114,7 +114,7 @@
       min-height: 560px;
       font-size: 16px;
     }
-    .exercise :global(div.editor.editor) {
+    .exercise :global(div.code-editor.code-editor) {
       min-height: 8lh;
       font: 15px/23px var(--mono);
     }
