@@ -47,7 +47,7 @@ test('CodeMirror takes over the textarea’s text, selection, focus, place and h
   const start = await textOf(code(page));
   await button(page, 'Send a token').click();
   await setText(code(page), 'await work(); // typo');
-  for (const _ of 'typo') await page.keyboard.press('Shift+ArrowLeft');
+  for (let left = 0; left < 4; left++) await page.keyboard.press('Shift+ArrowLeft');
   await expect(button(page, 'Run my code')).toBeVisible();
   const box = await code(page).boundingBox();
   release(true);
@@ -165,7 +165,7 @@ test.describe('on a touch phone', () => {
     await expect(design(page)).toHaveCSS('font-size', '16px');
     await page.locator('[data-line="2"]').tap();
     await page.keyboard.type('at(0, () => fault.');
-    await expect(completion(page, /^partition/)).toBeInViewport({ ratio: 0.99 });
+    await expect(completion(page, /^kill/)).toBeInViewport({ ratio: 0.99 });
     expect(await violations(page)).toEqual([]);
     await completion(page, /^kill/).tap();
     await page.keyboard.type('(db));');

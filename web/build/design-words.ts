@@ -46,7 +46,7 @@ function callOf({ params, returnType }: Signature, file: TypesFile): Partial<Api
   const named = params.filter((parameter) => parameter.type === 'Identifier');
   const definitionAt = named.findIndex(({ name }) => name === 'members');
   return {
-    detail: `(${named.map(({ name, optional }) => (optional ? `${name}?` : name)).join(', ')})`,
+    detail: `(${named.map(({ start, end }) => file.text.slice(start, end).split(':')[0]).join(', ')})`,
     parameters: named.map(({ name, typeAnnotation }) => {
       const { members = [], strings = [] } = shapeOf(typeAnnotation, file);
       // A participant has members too, but nobody writes one as an object literal.

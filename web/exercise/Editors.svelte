@@ -3,6 +3,7 @@
   import { initialOf } from '../../core/pictures/stage/paint/pen.ts';
   import { momentOf } from '../../core/pictures/stage/paint/playback.ts';
   import { valueAt } from '../../core/pictures/stage/track.ts';
+  import { wordsOf } from '../../core/text/verdict.ts';
   import { callWords } from '../editor/code/call-words.ts';
   import CodeEditor from '../editor/code/CodeEditor.svelte';
   import type { CodeAttempts } from './attempts.svelte.ts';
@@ -14,10 +15,13 @@
   const take = $derived(verdict && attempts.runs.shown?.take);
   const isUnderWay = $derived(player.status.isUnderWay);
   const hasStruck = $derived(Math.ceil(player.frame?.atMs ?? 0) >= (take?.faultMs ?? 0));
+  /** Without the line, which the verdict names before it. */
+  const errorMessage = $derived(verdict ? wordsOf(verdict).replace(/^.*?Line \d+[^:]*: /s, '') : '');
   const marks = $derived(
     [take?.overtakenCheck ?? [], verdict?.marks ?? []]
       .flat()
-      .filter(({ kind }) => !isUnderWay || (hasStruck && (kind === 'fault' || kind === 'check'))),
+      .filter(({ kind }) => !isUnderWay || (hasStruck && (kind === 'fault' || kind === 'check')))
+      .map((mark) => (mark.kind === 'error' ? { ...mark, text: errorMessage } : mark)),
   );
   const pointers = $derived.by(() => {
     if (!take || !player.frame) return [];

@@ -28,7 +28,11 @@ export function createDraft(task: ExerciseTask) {
   let source = $state.raw(opened);
   let draft = $state.raw(draftOf(opened));
   const preparedAt = $derived(indexOf(source));
-  const canRestore = $derived(ownDrafts().some(({ text }) => !isSameSource(sourceIn(text), source)));
+  const canRestore = $derived.by(() => {
+    // Storage isn't reactive, so this must depend on the source even while there is no draft.
+    const shown = source;
+    return ownDrafts().some(({ text }) => !isSameSource(sourceIn(text), shown));
+  });
 
   function show(next: ProgramSource, savedAs: EditorDraft | undefined): void {
     [source, draft] = [next, savedAs];
