@@ -3,6 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { changedFiles } from './changed-files.ts';
 import { ciTests } from './ci-tests.ts';
 import { readFileSeconds, secondsFile, withResults } from './file-seconds.ts';
+import { selectSites } from './select-sites.ts';
 import { selectTests, type StepTests } from './select-tests.ts';
 import { filesOf } from './step-files.ts';
 import { stepsOf, type Step } from './steps.ts';
@@ -38,7 +39,20 @@ export function withCiFiles(steps: readonly Step[]): { steps: Step[]; notes: str
       budgetSeconds: step.budgetSeconds! + more.seconds,
     };
   }
-  return { steps: steps.map(withFiles), notes };
+  return withSites(steps.map(withFiles), notes, changed ?? []);
+}
+
+/** Gives the step `docs-tools` the sites that the change can break, or drops it if there are none. */
+function withSites(steps: Step[], notes: string[], changed: readonly string[]): { steps: Step[]; notes: string[] } {
+  const step = steps.find(({ name }) => name === 'docs-tools');
+  if (!step) return { steps, notes };
+  const all = filesOf(step);
+  const files = selectSites(all, changed);
+  const command = [step.command, ...files.map((file) => JSON.stringify(file))].join(' ');
+  return {
+    steps: steps.flatMap((each) => (each !== step ? each : files.length > 0 ? { ...step, command } : [])),
+    notes: [...notes, `docs-tools runs ${files.length} files for the change, of ${all.length}`],
+  };
 }
 
 /** Updates file-seconds.json with one step's files, and drops those that no longer exist. */

@@ -25,14 +25,7 @@ test('`npm test` doesn’t build the site, and CI runs all of its steps', () => 
 
 test('CI leaves only the other browsers, kazoo’s suite and the newest Node’s slow tests to `npm run test:all`', () => {
   const left = stepsOf('all').filter((step) => !stepsOf('ci').includes(step));
-  expect(left.map(({ name }) => name)).toEqual([
-    'browsers',
-    'newest-node-long',
-    'kazoo',
-    'docs-tools',
-    'firefox',
-    'webkit',
-  ]);
+  expect(left.map(({ name }) => name)).toEqual(['browsers', 'newest-node-long', 'kazoo', 'firefox', 'webkit']);
 });
 
 test.each([

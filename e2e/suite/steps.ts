@@ -210,9 +210,11 @@ export const steps: readonly Step[] = [
     needs: ['site', 'more-packages'],
     after: ['live-long', 'simulations'],
   },
+  // CI builds only the sites that a change can break, so it often leaves this step out. The budget is for all of them.
   {
     name: 'docs-tools',
-    suite: 'all',
+    suite: 'ci',
+    budgetSeconds: 240,
     processors: 'all',
     ...vitest('docs-tools'),
     needs: ['site', 'more-packages'],
