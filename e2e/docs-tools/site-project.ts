@@ -71,7 +71,7 @@ export class SiteProject {
   /** Starts a shell command, such as a development server. As in an npm script, node_modules/.bin is first on its PATH. */
   start(command: string): Running {
     const inherited = Object.entries(process.env).filter(([name]) => !ofVitest.test(name));
-    const PATH = join(this.folder, 'node_modules/.bin') + delimiter + process.env['PATH'];
+    const PATH = [join(this.folder, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
     const child = spawn('sh', ['-c', `exec 2>&1; ${command}`], {
       cwd: this.folder,
       env: { ...Object.fromEntries(inherited), ...quiet, PATH },
