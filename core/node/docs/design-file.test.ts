@@ -29,14 +29,14 @@ else claim.bug('The card is charged twice.', () => bank.charges === 2);
 const brokenFix = billing.replace('this.charges > 0', 'this.charges > 5');
 const bug = 'design: ./billing.js\ncase: Without a key';
 const fix = 'design: ./billing.js\ncase: With a key';
-const fence = (text, name = 'zootrope') => `~~~${name}\n${text}\n~~~\n`;
+const fence = (text: string, name = 'zootrope') => `~~~${name}\n${text}\n~~~\n`;
 const strict = { strict: true };
 
-function project(files = {}) {
+function project(files: Record<string, string> = {}) {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-')));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const path = (name) => join(folder, 'shop/docs', name);
-  const save = (name, text) => {
+  const path = (name: string) => join(folder, 'shop/docs', name);
+  const save = (name: string, text: string) => {
     mkdirSync(dirname(path(name)), { recursive: true });
     writeFileSync(path(name), text);
   };
@@ -47,13 +47,13 @@ function project(files = {}) {
     path,
     save,
     page,
-    draw: (text, options = strict) => drawnPage(fence(text), page, options),
-    check: (...flags) => callZootrope('check', page, ...flags),
+    draw: (text: string, options = strict) => drawnPage(fence(text), page, options),
+    check: (...flags: string[]) => callZootrope('check', page, ...flags),
   };
 }
 
-const nodeOf = (value) => ({ type: 'code', lang: 'zootrope', value, position: { start: { line: 1 } } });
-const tools = {
+const nodeOf = (value: string) => ({ type: 'code', lang: 'zootrope', value, position: { start: { line: 1 } } });
+const tools: Record<string, (text: string, path: string) => string> = {
   'markdown-it': (text, path) => new MarkdownIt().use(markdownIt, strict).render(fence(text), { path }),
   remark(text, path) {
     const tree = { type: 'root', children: [nodeOf(text)] };
@@ -75,9 +75,12 @@ test.each(Object.entries(tools))('%s draws a case, and stops once the file makes
 });
 
 test('a picture has only its case, and without a case it has all', async () => {
-  const { page, save } = project({ 'page.md': [bug, fix, 'design: billing.js'].map((text) => fence(text)).join('\n') });
-  const drawn = async (line) => (await callZootrope('figure', page, '--line', line, '--format', 'mermaid')).stdout;
-  const parts = (source) => [source.includes('charged twice'), source.includes('already charged')];
+  const { page, save } = project({
+    'page.md': [bug, fix, 'design: billing.js'].map((text: string) => fence(text)).join('\n'),
+  });
+  const drawn = async (line: string) =>
+    (await callZootrope('figure', page, '--line', line, '--format', 'mermaid')).stdout;
+  const parts = (source: string) => [source.includes('charged twice'), source.includes('already charged')];
   expect(parts(await drawn('2'))).toEqual([true, false]);
   expect(parts(await drawn('7'))).toEqual([false, true]);
   expect(parts(await drawn('12'))).toEqual([true, true]);
@@ -87,8 +90,8 @@ test('a picture has only its case, and without a case it has all', async () => {
 
 test('the file is reported for watching, also while it has a mistake', () => {
   const { page, path } = project({ 'billing.js': `${billing}oops(` });
-  const files = [];
-  const at = { file: page, firstLine: 2, kind: 'design', onFile: (file) => files.push(file) };
+  const files: string[] = [];
+  const at = { file: page, firstLine: 2, kind: 'design', onFile: (file: string) => files.push(file) };
   expect(() => fenceMarkup(fix, at, strict)).toThrow(/page\.md:2: \S*billing\.js:15: SyntaxError/);
   expect(files).toEqual([path('billing.js')]);
 });

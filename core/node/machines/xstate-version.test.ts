@@ -2,12 +2,14 @@ import { createMachine, fromPromise } from 'xstate';
 import { expect, test } from 'vitest';
 import { retryMachine, withBreaker, withRetry } from './index.ts';
 
-const work = async () => 'done';
+const work = () => Promise.resolve('done');
 
 test.each([withRetry(work), withBreaker(work), retryMachine.provide({})])(
   'the method with which XState 6 starts an actor names the version that is needed: %#',
   (logic) => {
-    expect(() => logic.initialTransition()).toThrow(/^XState 6 .* use XState 5/);
+    expect(() => (logic as unknown as { initialTransition(): void }).initialTransition()).toThrow(
+      /^XState 6 .* use XState 5/,
+    );
   },
 );
 

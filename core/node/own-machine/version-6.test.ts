@@ -2,7 +2,7 @@ import { createMachine } from 'xstate';
 import { expect, test } from 'vitest';
 import { isVersion6 } from './version-6.ts';
 
-const nested = (state) => ({ initial: 'a', states: { a: { initial: 'b', states: { b: state } } } });
+const nested = (state: object) => ({ initial: 'a', states: { a: { initial: 'b', states: { b: state } } } });
 
 test.each([
   ['a machine', { root: {}, states: {}, sources: {} }],
