@@ -18,8 +18,8 @@ export interface TextAnswer {
   /** Also present if the only diagnostics are on `expect` lines. */
   figure?: Timeline;
   headline?: TextHeadline;
-  /** Everything is as expected and no harm is done, so a search for faults makes sense. */
-  isWell?: boolean;
+  /** The text's requirements are met, or no harm is done, so a search for faults makes sense. */
+  isBreakable?: boolean;
   /** The label of the link to the map of its fault, if that has one. */
   mapLink?: string;
   /** One for each `expect` line. */

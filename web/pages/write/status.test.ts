@@ -17,6 +17,13 @@ test('a late write can be prevented, and then there is none', () => {
   expect(statusFor(status!.action!.text)).not.toHaveProperty('action');
 });
 
+test('a prevented harm can be searched for again, although a false holder remains', () => {
+  const status = statusFor(`${late}\nexpect a late write`);
+  expect(status).not.toHaveProperty('breakable');
+  expect(statusFor(status!.action!.text)).toMatchObject({ breakable: status!.action!.text });
+  expect(statusFor(`${late}\nexpect no late write`)).not.toHaveProperty('breakable');
+});
+
 test('the expectation suggested for a text without one is true', () => {
   const status = statusFor(late);
   expect(status).toMatchObject({ is: 'open', action: { label: 'Add “expect a late write”' } });

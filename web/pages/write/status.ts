@@ -13,7 +13,7 @@ export interface StatusLine {
   action?: Fix;
   /** The sentences suggested in place of a pasted configuration. */
   sentences?: string;
-  /** The text, if nothing goes wrong in its run. The reader can then ask what would break it. */
+  /** The text, if its run isn't broken yet. The reader can then ask what would break it. */
   breakable?: string;
   /** A link to the map of all starts and durations of the text's fault. */
   map?: { label: string; text: string };
@@ -23,7 +23,7 @@ const looks = { '✓': 'true', '!': 'warning', '✗': 'untrue', '?': 'untested' 
 
 /** @returns undefined for a valid text that hasn’t run yet. */
 export function statusLineOf(answer: Omit<TextAnswer, 'judged' | 'untested'>): StatusLine | undefined {
-  const { text, diagnostics, corrected, headline, isWell, fix, mapLink } = answer;
+  const { text, diagnostics, corrected, headline, isBreakable, fix, mapLink } = answer;
   if (text.trim() === '') return { is: 'empty', message: 'Write who does what, or start with an example.' };
   const [first, ...others] = diagnostics;
   const notes = [...new Set(diagnostics.flatMap(({ notes = [] }) => notes))].filter(
@@ -52,7 +52,7 @@ export function statusLineOf(answer: Omit<TextAnswer, 'judged' | 'untested'>): S
     ...(verdict?.status === 'unknown' && { notes: [verdict.gaps[0].advice.replace(/\.$/, '')] }),
     ...(lead !== undefined && { lead }),
     ...(action && { action }),
-    ...(isWell && { breakable: text }),
+    ...(isBreakable && { breakable: text }),
     ...(mapLink !== undefined && { map: { label: mapLink, text } }),
   };
 }

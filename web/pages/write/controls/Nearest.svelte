@@ -1,4 +1,4 @@
-<!-- Stands in for the figure of a text that doesn’t run: the nearest example, and what can’t be simulated. -->
+<!-- Stands in for the figure of a text that doesn’t run: its correction, or the nearest example and what can’t be simulated. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import Figure from '../../../figure/Figure.svelte';
@@ -19,6 +19,20 @@
   const corrected = $derived(answer.corrected);
   let nearest = $state.raw<ReturnType<EditFunctions['nearestRun']>>();
   let failure = $state('');
+
+  const forCorrection = {
+    heading: 'Your text, as it would run once corrected',
+    button: 'Use this text',
+    figure: 'The run of the corrected text',
+    announcement: 'Your text doesn’t run yet. The figure shows it with the corrections.',
+  };
+  const forExample = {
+    heading: 'Not your text: the nearest example that runs',
+    button: 'Use this example',
+    figure: 'The example’s run, not yours',
+    announcement: 'Your text doesn’t run. The figure shows the nearest example.',
+  };
+  const words = $derived(nearest?.isCorrection ? forCorrection : forExample);
 
   $effect(() => {
     const args = [text, corrected] as const;
@@ -46,7 +60,7 @@
 
 {#if nearest}
   <section class="nearest stack" aria-labelledby="nearest">
-    <h2 id="nearest">Not your text: the nearest example that runs</h2>
+    <h2 id="nearest">{words.heading}</h2>
     {#if nearest.unsupported.length > 0}
       <h3>What can’t be simulated</h3>
       <ul>
@@ -55,18 +69,18 @@
     {/if}
     <p class="example">{nearest.text}</p>
     <div class="row wrap no-print">
-      <button type="button" class="chip" onclick={() => onput(nearest!.text)}>Use this example</button>
+      <button type="button" class="chip" onclick={() => onput(nearest!.text)}>{words.button}</button>
       <span class="muted">Then press its names and numbers to change them.</span>
     </div>
     {#if nearest.figure}
-      <div class="picture"><Figure figure={nearest.figure} title="The example’s run, not yours" /></div>
+      <div class="picture"><Figure figure={nearest.figure} title={words.figure} /></div>
     {/if}
   </section>
 {:else if failure}
   <p role="alert">No example can be shown: {failure}.</p>
 {/if}
 <div class="unseen" aria-live="polite">
-  {nearest ? 'Your text doesn’t run. The figure shows the nearest example.' : ''}
+  {nearest ? words.announcement : ''}
 </div>
 
 <style>

@@ -7,7 +7,7 @@ import { nearestExample } from './nearest-example.ts';
 /** Has no verdict, which could be mistaken for one on the author's text. @param corrected is nearer than any example. */
 function nearestRun(source: string, corrected: string | undefined) {
   const example = corrected === undefined ? nearestExample(source) : { text: corrected, unsupported: [] };
-  return { ...example, figure: run(example.text).figure };
+  return { ...example, isCorrection: corrected !== undefined, figure: run(example.text).figure };
 }
 
 const edits = { additions, choicesAt, completionsAt, stepNumber, nearestRun, warmUp: () => undefined };
