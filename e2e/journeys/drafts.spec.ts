@@ -22,7 +22,7 @@ async function type(field: Locator, keys: string, replaces = false): Promise<voi
 /** The built page has a field before its scripts have loaded, and the examples' buttons only work after that. */
 async function openWritePage(page: Page): Promise<void> {
   await page.goto('write.html');
-  await expect(page.locator('.marks span').first()).toBeAttached();
+  await expect(page.locator('.control').first()).toBeAttached();
 }
 
 async function nameRun(page: Page, name: string): Promise<void> {

@@ -4,47 +4,23 @@ import { expect, test, type Page } from 'playwright/test';
 import { lostReply, withNewKeys } from '../../core/authoring/language/own-code/fixtures/retrying.ts';
 import { writeTrace } from '../../core/trace/ndjson.ts';
 import { downloadLimits } from '../built/download-limits.ts';
+import { loadEditor, setText } from './editor.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
+import { centreOf, currentVerdict, expectText, field, late, open, verdict, write } from './write-page.ts';
 
-const field = (page: Page) => page.getByRole('textbox', { name: 'Your text' });
-const verdict = (page: Page) => page.locator('.saying').getByRole('heading');
-/** While the reader types, the previous verdict stays on screen, faded. It may have the same words as the next one. */
-const currentVerdict = (page: Page) => page.locator('.saying:not(.old)').getByRole('heading');
 const figure = (page: Page) => page.locator('figure');
-const late = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
-
-/** The page as it opens for a link with this text. */
-async function open(page: Page, text: string): Promise<void> {
-  await page.goto(`write.html#${new URLSearchParams({ text }).toString()}`);
-}
-
-/** Where to press a word of the text. */
-async function centreOf(page: Page, hasText: RegExp): Promise<{ x: number; y: number }> {
-  const { x, y, width, height } = (await page.locator('.marks span', { hasText }).boundingBox())!;
-  return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
-}
-
-/** Types at the end of the text. */
-async function write(page: Page, text: string): Promise<void> {
-  await field(page).focus();
-  await page.keyboard.press('ControlOrMeta+End');
-  for (const [at, line] of text.split('\n').entries()) {
-    if (at > 0) await page.keyboard.press('Enter');
-    await page.keyboard.type(line);
-  }
-}
 
 test('the first text, its figure and its verdict are there before any script', async ({ page }) => {
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('write.html');
-  await expect(field(page)).toContainText('2 s: pause ana for 20 s');
+  await expect(field(page)).toHaveValue(/2 s: pause ana for 20 s/);
   await expect(verdict(page)).toHaveText('True. Ana writes the report over Bo’s, at 22 s.');
   await expect(page.getByRole('img', { name: 'Ana: holds the lock' }).filter({ visible: true })).toHaveCount(1);
   // So is the text of a link, beside no other run.
   await open(page, 'ana takes /jobs, works 5 s');
   await page.reload();
-  await expect(field(page)).toHaveText('ana takes /jobs, works 5 s');
+  await expect(field(page)).toHaveValue('ana takes /jobs, works 5 s');
   await expect(figure(page)).toBeHidden();
 });
 
@@ -83,7 +59,7 @@ test('a mistake is corrected with one press, undone, and kept in the link', { ta
   await expect(figure(page)).not.toContainText('before this change');
   await page.keyboard.press('ControlOrMeta+z');
   await expect(field(page)).toContainText('12 s: freeze bo for 2 s');
-  await page.keyboard.press('ControlOrMeta+Shift+z');
+  await page.keyboard.press('ControlOrMeta+Shift+Z');
   await expect(field(page)).toContainText('12 s: pause bo for 2 s');
 
   await expect(page).toHaveURL(/pause\+bo/);
@@ -147,31 +123,32 @@ test('nothing that was written is lost by pressing something', async ({ page }) 
   await expect(field(page)).toContainText('the breaker opens at 50 % of the last 10 calls');
   await expect(verdict(page)).toContainText('Nothing goes wrong.');
   await page.keyboard.press('ControlOrMeta+z');
-  await expect(field(page)).toHaveText(pasted);
+  await expectText(page, pasted);
 
   await page.getByRole('button', { name: 'A semaphore' }).click();
   await expect(field(page)).toContainText('/db-slots has 2 permits');
   await expect(page).toHaveTitle('Five importers, two at a time · Zootrope');
   // A phone has no Ctrl+Z.
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(field(page)).toHaveText(pasted);
+  await expectText(page, pasted);
   await page.getByRole('button', { name: 'A semaphore' }).click();
   await expect(field(page)).toContainText('/db-slots has 2 permits');
   await page.goBack();
-  await expect(field(page)).toHaveText(pasted);
+  await expectText(page, pasted);
 });
 
 test('it is written by keyboard, with sentences that complete themselves', { tag: '@engines' }, async ({ page }) => {
   await open(page, '');
   await expect(verdict(page)).toHaveText('Write who does what, or start with an example.');
   expect(await violations(page)).toEqual([]);
+  await loadEditor(field(page));
   await field(page).focus();
   await page.keyboard.type('ana and bo ta');
   await expect(page.getByRole('option').first()).toContainText('take /lock');
   await page.keyboard.type('ke /lock, work 5 s, wr');
   await expect(page.getByRole('option').first()).toContainText('write the report');
   await page.keyboard.press('Tab');
-  await expect(field(page)).toHaveText('ana and bo take /lock, work 5 s, write the report');
+  await expectText(page, 'ana and bo take /lock, work 5 s, write the report');
   await expect(verdict(page)).toHaveText('Nothing goes wrong.');
   await expect(page.getByRole('status')).toContainText('Nothing goes wrong.');
   // With nothing to complete, Tab leaves the field.
@@ -182,9 +159,8 @@ test('it is written by keyboard, with sentences that complete themselves', { tag
 test('lines that an input method inserts at once stay lines', { tag: '@engines' }, async ({ page }) => {
   await open(page, 'ana takes /jobs, works 5 s');
   await expect(verdict(page)).toHaveText('Nothing goes wrong.');
-  await field(page).focus();
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.insertText(late);
+  await loadEditor(field(page));
+  await setText(field(page), late);
   await expect(verdict(page)).toHaveText('True. Ana writes the report over Bo’s, at 22 s.');
 });
 
@@ -193,6 +169,7 @@ test('a late write leads to what would prevent it', async ({ page }) => {
   await page.getByRole('button', { name: 'What would prevent it?' }).click();
   await expect(field(page)).toContainText('the report checks tokens');
   await expect(verdict(page)).toContainText('True. There is no late write');
+  await expect(page.getByRole('button', { name: 'What breaks it?' })).toBeVisible();
 });
 
 test('what breaks a run in which all goes well becomes a line of it', async ({ page }) => {
@@ -296,7 +273,7 @@ test.describe('on a phone', () => {
       // With a keyboard on the screen there is little room, and the line that is written isn’t behind the verdict.
       await page.setViewportSize({ width: 360, height: 440 });
       await write(page, '\nexpect bo holds the lock');
-      const last = page.locator('.line').last();
+      const last = page.locator('.cm-line').last();
       const isAbove = async () => (await last.boundingBox())!.y + 30 < (await verdict(page).boundingBox())!.y;
       await expect.poll(isAbove).toBe(true);
       await expect(verdict(page)).toBeInViewport({ ratio: 1 });
@@ -312,7 +289,8 @@ test('a fault that hits nothing is not tested, until it comes in time', async ({
   await expect(verdict(page)).toHaveText('Not tested. The fault at 30 s hits nothing: Ana is done at 4.8 s.');
   await expect(page.getByText('hits nothing in this run')).toBeVisible();
   expect(await violations(page)).toEqual([]);
-  await field(page).fill(
+  await setText(
+    field(page),
     'ana and bo take /lock, work 4.5 s, write the report\nexpect no late write\n2 s: pause ana for 20 s',
   );
   await expect(verdict(page)).toContainText('Not true.');
@@ -348,7 +326,7 @@ test(
     await page.mouse.up();
     await expect(verdict(page)).toContainText('Not true.');
     await page.keyboard.press('ControlOrMeta+z');
-    await expect(field(page)).toHaveText(late);
+    await expectText(page, late);
 
     const word = await centreOf(page, /^pause/);
     await page.mouse.click(word.x, word.y);
@@ -363,7 +341,7 @@ test(
     await expect(field(page)).toContainText('on ZooKeeper');
     await page.keyboard.press('ControlOrMeta+z');
     await page.keyboard.press('ControlOrMeta+z');
-    await expect(field(page)).toHaveText(late);
+    await expectText(page, late);
     expect(trouble).toEqual([]);
   },
 );
@@ -376,12 +354,12 @@ test('the controls work by keyboard, and a number doesn’t trap the caret', { t
   await page.getByRole('button', { name: '+ fault' }).press('Enter');
   await expect(page.getByRole('listbox')).toBeFocused();
   await press('ArrowDown', 'Enter');
-  await expect(page.locator('.line')).toHaveCount(4);
+  await expect(page.locator('.cm-line')).toHaveCount(4);
   await press('ControlOrMeta+z');
   await expect(verdict(page)).toContainText('True.');
   await press('ControlOrMeta+Home', 'ArrowDown', 'ArrowDown', 'End', 'Alt+ArrowDown');
   await expect(page.getByRole('listbox', { name: /late write/ })).toBeVisible();
-  await expect(field(page)).toHaveText(late);
+  await expectText(page, late);
   await press('Escape', 'Home', 'ArrowUp', 'ArrowRight', 'ArrowUp');
   await expect(field(page)).toContainText(/(2\.\d|3) s: pause/);
 });
@@ -401,7 +379,14 @@ test('an outage in one’s own words gets the nearest example, and a verdict onl
   await nearest.getByRole('button', { name: 'Use this example' }).click();
   await expect(verdict(page)).toContainText('writes the report over');
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(field(page)).toHaveText(own);
+  await expectText(page, own);
+});
+
+test('a corrected typo is shown as the reader’s own text', async ({ page }) => {
+  await open(page, late.replace('pause', 'puase'));
+  await expect(page.getByRole('region', { name: /^Your text, changed/ })).toContainText('2 s: pause ana for 20 s');
+  await page.getByRole('button', { name: 'Use this text' }).click();
+  await expectText(page, late);
 });
 
 test('an assumption that something is absent offers to add it', async ({ page }) => {
@@ -422,11 +407,11 @@ test('the debugger opens a trace of the reader’s own code, and offers no fault
     await (await chooser).setFiles({ name: 'run.ndjson', mimeType: 'text/plain', buffer: Buffer.from(text) });
   };
   await open(page, late);
-  await expect(page.locator('.marks span').first()).toBeAttached();
+  await expect(page.locator('.control').first()).toBeAttached();
   await choose('hello');
   await expect(main).toContainText('can’t be opened');
   await page.goBack();
-  await expect(page.locator('.marks span').first()).toBeAttached();
+  await expect(page.locator('.control').first()).toBeAttached();
   await choose(trace);
   await expect(main.getByRole('button', { name: 'Next step' })).toBeFocused();
   await page.keyboard.press('End');

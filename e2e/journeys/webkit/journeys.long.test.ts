@@ -51,8 +51,8 @@ describe('in WebKit', needs(driver), () => {
 
   test('the write page marks its words, and pressing one changes the run', async () => {
     await open('write.html');
-    await eventually(decorationsOf, '.marks span').toEqual(['underline']);
-    await page.click('.marks span', 'pause');
+    await eventually(decorationsOf, '.control').toEqual(['underline']);
+    await page.click('.control', 'pause');
     await page.click('button, [role=option]', 'kill ana');
     await eventually(textOf, '.saying:not(.old)').toMatch(/Not true/);
   });

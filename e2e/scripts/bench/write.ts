@@ -26,7 +26,7 @@ export async function benchWrite(rounds: number, progress: (line: string) => voi
   return results;
 }
 
-const lastNumber = (page: Page) => page.locator('.marks .number').last();
+const lastNumber = (page: Page) => page.locator('.control.number').last();
 
 async function type(page: Page): Promise<number> {
   const times: number[] = [];

@@ -1,12 +1,13 @@
-<!--
-  One sentence per line, with corrections under the words. These are on a layer above the text: it repeats the text
-  invisibly, in the same type, so that each of them is placed where its words are.
--->
+<!-- The editor of sentences, with the mistakes and verdicts of its lines. -->
 <script lang="ts">
-  import { type Snippet, untrack } from 'svelte';
+  import type { EditorView, ViewUpdate } from '@codemirror/view';
+  import { onDestroy, type Snippet, untrack } from 'svelte';
+  import type { TextChoice } from '../../../core/authoring/language/edit/index.ts';
+  import Editor from '../../editor/Editor.svelte';
+  import LineNotes from './editor/LineNotes.svelte';
+  import { mistakesIn } from './editor/mistakes.ts';
+  import type * as Sentences from './editor/sentences.ts';
   import type { TextAnswer } from './first-answer.ts';
-  import { correctionOf } from './diff.ts';
-  import { caretIn, keepLines, rewrite, fieldText } from './field-text.ts';
 
   interface Props extends Pick<TextAnswer, 'diagnostics' | 'judged' | 'untested' | 'warnings'> {
     text: string;
@@ -16,147 +17,120 @@
     example: string;
     /** The line at the caret isn’t corrected until the reader pauses. */
     isWriting: boolean;
-    field: HTMLElement | undefined;
-    /** A correction was accepted, and its button may be gone. */
-    onput: () => void;
-    /** The controls: marks on the text, and a row under it. */
+    /** Whether CodeMirror can be downloaded without delaying the first answer. */
+    isWanted: boolean;
+    view: EditorView | undefined;
+    /** The reader has edited the text, or undone a change. */
+    oninput: (text: string) => void;
+    /** A correction or a completion was accepted. */
+    onput: (text: string) => void;
+    /** The controls, in a row under the text. */
     children: Snippet;
   }
   let {
-    text = $bindable(),
+    text,
     isWriting = $bindable(),
-    field = $bindable(),
+    view = $bindable(),
+    isWanted,
     diagnostics,
     inStatus,
     judged,
     untested,
     warnings,
     example,
+    oninput,
     onput,
     children,
   }: Props = $props();
 
-  const gapNotes = {
-    'fault-hits-nothing': 'hits nothing in this run',
-    'fault-never-comes': 'never happens in this run',
-    'cut-short': 'not tested: the run is cut short',
-    'nothing-to-judge': 'not tested: there is nothing to count',
-    'not-at-risk': 'not tested: it is never at risk',
-    interrupted: 'not tested: the run was interrupted',
-    unobserved: 'not tested: the run could not see it',
-  };
-  const markClasses = { '✓': 'holds', '✗': 'breaks', '?': 'untested', '!': 'untested' };
-
-  const lines = $derived(text.split('\n'));
-  /** Rendered once; from then on the browser owns what is in the field. */
-  const first = untrack(() => text);
-  let line = $state(0);
-  /** These are listed under the text, because only one row of small type fits between two lines. */
-  const errors = $derived(
-    diagnostics.filter(
-      (each) => each !== inStatus && each.suggestion === undefined && !(isWriting && each.line === line),
-    ),
-  );
-  let width = $state(0);
+  let editor: ReturnType<typeof Editor>;
+  let sentences: typeof Sentences | undefined;
+  let layout = $state.raw<{ view: EditorView }>();
+  let caretLine = $state(0);
+  /** Presses of Undo and Redo, which wait here until CodeMirror has loaded. */
+  let steps = $state.raw<('undo' | 'redo')[]>([]);
   let pauseTimer: ReturnType<typeof setInterval> | undefined;
 
-  function handleInput(event: Event): void {
-    const inputType = event instanceof InputEvent ? event.inputType : '';
-    text = fieldText(field!);
-    clearInterval(pauseTimer);
-    // Pasted, undone and completed text counts as finished.
-    isWriting = /^(insertText|insertComposition|insertLine|insertPara|delete)/.test(inputType);
-    // A sentence with an open list of completions is still being written.
-    if (isWriting) pauseTimer = setInterval(() => field!.hasAttribute('aria-controls') || finish(), 900);
+  const finished = $derived(diagnostics.filter(({ line }) => !(isWriting && line === caretLine)));
+  const mistakes = $derived(mistakesIn(text, finished));
+  /** These are listed under the text, because only one row of small type fits between two lines. */
+  const errors = $derived(finished.filter((each) => each !== inStatus && each.suggestion === undefined));
+
+  $effect(() => view && sentences!.showMistakes(view, mistakes, onput));
+  $effect(() => {
+    if (!view || steps.length === 0) return;
+    for (const step of steps) untrack(() => sentences![step](view!));
+    steps = [];
+  });
+  onDestroy(() => clearInterval(pauseTimer));
+
+  export function takeStep(step: 'undo' | 'redo'): void {
+    steps = [...steps, step];
   }
 
-  function follow(): void {
-    const caret = field ? caretIn(field) : undefined;
-    if (caret === undefined) return;
-    line = text.slice(0, caret).split('\n').length;
+  /** Gives the editor the focus, and selects a range of its text. */
+  export function select(anchor: number, head?: number): void {
+    editor.select(anchor, head);
+  }
+
+  /** Gives the editor the focus. On a phone, no keyboard comes up until the reader taps the text. */
+  export function focus(): void {
+    if (!view) return select(text.length);
+    view.contentDOM.inputMode = 'none';
+    view.focus();
+  }
+
+  async function language() {
+    sentences = await import('./editor/sentences.ts');
+    return sentences.sentences({ example, oncomplete, onupdate });
+  }
+
+  function oncomplete(choice: TextChoice): void {
+    onput(choice.text);
+    select(choice.caret);
+  }
+
+  function onupdate({ view, state, geometryChanged, viewportChanged, focusChanged }: ViewUpdate): void {
+    // Svelte's effects cause updates too, and must not come to depend on what is read here.
+    untrack(() => {
+      caretLine = state.doc.lineAt(state.selection.main.head).number;
+      if (geometryChanged || viewportChanged || !layout) layout = { view };
+      if (focusChanged && !view.hasFocus) finish();
+    });
+  }
+
+  function edit(next: string, update?: ViewUpdate): void {
+    const isWhole = (event: string) => update?.transactions.some((each) => each.isUserEvent(event));
+    finish();
+    isWriting = !['input.paste', 'input.drop', 'move', 'undo', 'redo'].some(isWhole);
+    // A sentence with an open list of completions is still being written.
+    if (isWriting) pauseTimer = setInterval(() => view?.contentDOM.hasAttribute('aria-controls') || finish(), 900);
+    oninput(next);
   }
 
   function finish(): void {
     clearInterval(pauseTimer);
     isWriting = false;
   }
-
-  function put(at: number, replacement: string): void {
-    rewrite(field!, lines.with(at - 1, replacement).join('\n'));
-    onput();
-  }
-
-  /** Moves long corrections at the end of a line to the left, where there is room. */
-  function keepInside(_text: string, fieldWidth: number) {
-    return (node: HTMLElement) => {
-      node.style.translate = '';
-      const right = node.getBoundingClientRect().right - node.closest('.field')!.getBoundingClientRect().left;
-      if (right > fieldWidth) node.style.translate = `${fieldWidth - right}px`;
-    };
-  }
 </script>
 
-<svelte:document onselectionchange={follow} />
-
-<div class="field" bind:clientWidth={width} style:--width="{width}px">
-  <div
-    class="text"
-    role="textbox"
-    aria-multiline="true"
-    aria-label="Your text, one sentence per line"
-    aria-describedby="how keys"
-    aria-autocomplete="list"
-    aria-placeholder={example}
-    aria-invalid={diagnostics.length > 0 && !isWriting}
-    tabindex="0"
-    contenteditable="plaintext-only"
-    spellcheck="false"
-    autocapitalize="off"
-    bind:this={field}
-    onbeforeinput={(event) => keepLines(field!, event)}
-    oninput={handleInput}
-    onblur={finish}
-  >
-    {first}
+<div class="field">
+  <div class="text">
+    <Editor
+      bind:this={editor}
+      bind:view
+      label="Your text, one sentence per line"
+      describedBy="how errors keys"
+      placeholder={example}
+      isInvalid={diagnostics.length > 0 && !isWriting}
+      isWanted={isWanted || steps.length > 0}
+      {text}
+      {language}
+      oninput={edit}
+    />
   </div>
-  <div class="layer">
-    {#each text === '' ? example.split('\n') : [] as source, at (at)}
-      <div class="line example" aria-hidden="true">{source}</div>
-    {/each}
-    {#each text === '' ? [] : lines as source, at (at)}
-      {@const diagnostic = diagnostics.find((each) => each.line === at + 1 && !each.replacesText)}
-      {@const isShown = diagnostic && !(isWriting && line === at + 1)}
-      {@const judgement = judged.find((each) => each.line === at + 1)}
-      {@const warning = warnings?.find((each) => each.line === at + 1)}
-      {@const gap = untested.find((each) => each.line === at + 1)}
-      <div class="line" class:mistaken={isShown} class:blank={source.trim() === ''}>
-        {#if isShown && diagnostic.suggestion !== undefined}
-          {@const { before, wrong, right } = correctionOf(source, diagnostic.suggestion)}
-          <span aria-hidden="true">{before}</span><span class="wrong">
-            <span aria-hidden="true">{wrong}</span><button
-              type="button"
-              title="{diagnostic.message}."
-              onpointerdown={(event) => event.preventDefault()}
-              onclick={() => put(at + 1, diagnostic.suggestion!)}
-              {@attach keepInside(text, width)}
-            >
-              {right || 'leave out'}<span class="unseen"> instead of “{wrong}” in line {at + 1}</span>
-            </button>
-          </span><span aria-hidden="true">{source.slice(before.length + wrong.length)}</span>
-        {:else}
-          <span aria-hidden="true">{source || '\u200b'}</span>
-          {#if warning}
-            <p class="untested" title={warning.says}>{warning.says}</p>
-          {:else if gap}
-            <p class="untested" title={gap.says}>{gapNotes[gap.code]}</p>
-          {:else if judgement && judged.length > 1}
-            <p class={markClasses[judgement.mark]}>{judgement.mark} {judgement.says}</p>
-          {/if}
-        {/if}
-      </div>
-    {/each}
-  </div>
-  <div class="errors breaks no-print">
+  {#if layout}<LineNotes {layout} {mistakes} {judged} {untested} {warnings} {onput} />{/if}
+  <div id="errors" class="no-print">
     {#each errors as error (error)}<div>Line {error.line}: {error.message}.</div>{/each}
   </div>
   {@render children()}
@@ -168,131 +142,37 @@
     /* The last row keeps room for the controls, which load later. */
     grid-template: auto auto minmax(var(--controls, 102px), auto) / minmax(0, 1fr);
     position: relative;
-    --row: 42px;
+    --editor-top: 0px;
+    --editor-right: 0px;
+    --editor-bottom: 12px;
+    --editor-left: 18px;
   }
-  .text,
-  .field > :global(.marks),
-  .layer {
-    grid-area: 1 / 1;
-    min-width: 0;
-    padding: 0 0 12px 18px;
-    font: 19px / var(--row) var(--serif);
-    overflow-wrap: anywhere;
+  .text {
+    font: 19px/42px var(--serif);
     /* Wrapped rows are indented, so that a sentence is seen as one. */
     text-indent: 24px hanging each-line;
   }
-  .text,
-  .line {
-    white-space: pre-wrap;
+  .text :global(textarea) {
+    text-indent: inherit;
   }
-  .text {
-    outline: none;
-    cursor: text;
-  }
-  .layer {
-    z-index: 2;
-    color: transparent;
-    pointer-events: none;
-    user-select: none;
-  }
-  .line,
-  .wrong {
-    position: relative;
-  }
-  /* One stroke per sentence, however many rows it takes. */
-  .line:not(.blank)::before {
-    content: '';
-    position: absolute;
-    inset: 9px auto 9px -18px;
-    width: 2px;
-    background: var(--line);
-    transition: background 0.2s;
-  }
-  .text:focus-visible + .layer .line::before {
-    background: var(--ink);
-  }
-  .layer .mistaken.line::before {
-    background: var(--violated);
-  }
-  .errors div {
+  #errors div {
     padding-bottom: 10px;
+    color: var(--violated-ink);
     font: 500 14px/18px var(--sans);
     overflow-wrap: anywhere;
   }
-  .example {
-    color: var(--soft);
-  }
-  .wrong > span {
-    text-decoration: underline;
-    text-decoration-thickness: 2px;
-    text-decoration-color: var(--violated);
-    text-underline-offset: 4px;
-  }
-  p,
-  .wrong button {
-    position: absolute;
-    top: calc(100% - 1px);
-    left: 0;
-    max-width: calc(var(--width) - 18px);
-    font: 500 14px/18px var(--sans);
-    text-indent: 0;
-    white-space: nowrap;
-  }
-  p {
-    top: auto;
-    right: 0;
-    bottom: -9px;
-    overflow: hidden;
-    color: var(--soft);
-    text-overflow: ellipsis;
-  }
-  .wrong button,
-  .breaks {
-    color: var(--violated-ink);
-  }
-  .holds {
-    color: var(--holds-ink);
-  }
-  .untested {
-    color: var(--waits-ink);
-  }
-  button {
-    position: relative;
-    pointer-events: auto;
-  }
-  /* A target of 40 px, which reaches into the word above. */
-  button::after {
-    content: '';
-    position: absolute;
-    inset: -11px -7px;
-  }
-  button:hover {
-    text-decoration: underline;
-    text-underline-offset: 3px;
-  }
   @media (max-width: 900px) {
     .field {
-      --row: 40px;
+      --editor-left: 14px;
     }
-    .text,
-    .field > :global(.marks),
-    .layer {
-      padding-left: 14px;
-      font-size: 17px;
+    .text {
+      font: 17px/40px var(--serif);
       text-indent: 18px hanging each-line;
-    }
-    .line:not(.blank)::before {
-      left: -14px;
     }
   }
   @media (pointer: coarse) {
     .field {
       --controls: 126px;
-    }
-  }
-  @media print {
-    .layer :is(button, p) {
-      display: none;
     }
   }
   /* Beside the figure, the assumptions take three lines. */

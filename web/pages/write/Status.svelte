@@ -12,7 +12,7 @@
     onfailure: () => void;
   }
   const { status, canUndo, onput, onundo, onfailure }: Props = $props();
-  /** Shown faded while a sentence is unfinished. */
+  /** Shown in grey while a sentence is unfinished. */
   let last = $state.raw<StatusLine>();
   $effect.pre(() => {
     if (status) last = status;
@@ -78,8 +78,8 @@
   .long {
     position: static;
   }
-  .old h2 {
-    opacity: 0.4;
+  .saying.old :is(h2, b) {
+    color: var(--soft);
   }
   h2 {
     font-size: 30px;

@@ -1,6 +1,7 @@
 <!-- The reader’s own run: sentences on the left, the figure on the right, the verdict under the text. -->
 <script lang="ts">
-  import { onDestroy, tick, untrack } from 'svelte';
+  import type { EditorView } from '@codemirror/view';
+  import { onDestroy, onMount, tick, untrack } from 'svelte';
   import { extraHeight } from '../../../core/pictures/timeline/plan-notes.ts';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { placeIn, textFragment, textIn } from '../../address/text-link.ts';
@@ -13,7 +14,6 @@
   import DraftPicker from './DraftPicker.svelte';
   import type { TextAnswer } from './first-answer.ts';
   import Field from './Field.svelte';
-  import { command, rewrite } from './field-text.ts';
   import { OpenText, textDrafts } from './open-text.svelte.ts';
   import { statusLineOf } from './status.ts';
   import Status from './Status.svelte';
@@ -23,13 +23,16 @@
   interface Props {
     /** The text when the page opens. */
     opened: string;
+    /** What the reader had selected in the built page's textarea. */
+    selection?: readonly [start: number, end: number] | undefined;
     /** For the first example, computed when the site is built. */
     first?: TextAnswer | undefined;
     /** Its figure as SVG, in the built page until the scripts have loaded. */
     still?: string;
   }
   const props: Props = $props();
-  const { opened, first, still = '' } = untrack(() => props);
+  const { selection, first, still = '' } = untrack(() => props);
+  const opened = withLineFeeds(untrack(() => props.opened));
 
   let text = $state(opened);
   let answer = $state.raw(first?.text === opened ? first : undefined);
@@ -42,7 +45,8 @@
   /** The last change came from a button. */
   let canUndo = $state(false);
   const openText = new OpenText(opened);
-  let field = $state<HTMLElement>();
+  let field: ReturnType<typeof Field>;
+  let view = $state.raw<EditorView>();
   let done = $state('');
   let page = $state<HTMLElement>();
   /** Undefined while the timeline is shown instead of the debugger. */
@@ -78,6 +82,8 @@
   const patienceMs = 1500;
   let watchdog: ReturnType<typeof setTimeout> | undefined;
 
+  // Selecting renders at once, which Svelte doesn't allow while it is mounting.
+  onMount(() => queueMicrotask(() => selection && field.select(...selection)));
   onDestroy(() => {
     clearTimeout(watchdog);
     worker.stop();
@@ -126,6 +132,11 @@
     return () => clearTimeout(timer);
   });
 
+  /** A link or a draft may have Windows line ends. The editor has none, and offsets must agree with it. */
+  function withLineFeeds(source: string): string {
+    return source.replace(/\r\n?/g, '\n');
+  }
+
   function isSame(line: number, before: string): boolean {
     return text.split('\n')[line - 1] === before.split('\n')[line - 1];
   }
@@ -137,10 +148,10 @@
 
   function readAddress(): void {
     place = placeIn(location.hash);
-    const next = textIn(location.hash) ?? opened;
-    openText.open(next);
-    rewrite(field!, next);
-    if (isStepping) field!.blur();
+    text = withLineFeeds(textIn(location.hash) ?? opened);
+    openText.open(text);
+    [canUndo, isWriting] = [false, false];
+    if (isStepping) view?.contentDOM.blur();
   }
 
   function writeAddress(): void {
@@ -148,7 +159,8 @@
   }
 
   /** Shows another text, and leaves the reader's draft as it is. */
-  function open(next: string): void {
+  function open(other: string): void {
+    const next = withLineFeeds(other);
     openText.open(next);
     put(next);
   }
@@ -156,11 +168,14 @@
   /** Replaces the text. Ctrl+Z and the back button bring it back. */
   function put(next: string): void {
     writeAddress();
-    rewrite(field!, next);
-    isWriting = false;
+    change(next);
     history.pushState(null, '', textFragment(next, place));
-    canUndo = true;
     void keepFocus();
+  }
+
+  /** The editor makes each change one step of its history. */
+  function change(next: string): void {
+    [text, canUndo, isWriting] = [next, true, false];
   }
 
   function show(stage: boolean): void {
@@ -175,36 +190,41 @@
     place = { goal: 'failure' };
   }
 
-  function undo(change: 'undo' | 'redo' = 'undo'): void {
-    command(field!, change);
+  function undo(step: 'undo' | 'redo' = 'undo'): void {
+    field.takeStep(step);
     void keepFocus();
   }
 
   /** The button that was pressed may be gone. */
   async function keepFocus(): Promise<void> {
     await tick();
-    const next = stepButtonIn(page!) ?? field!;
-    if (document.activeElement === document.body) next.focus({ preventScroll: true });
+    if (document.activeElement !== document.body) return;
+    const button = stepButtonIn(page!);
+    if (button) button.focus({ preventScroll: true });
+    else field.focus();
   }
 
   /** Ctrl+Z also works while the focus is on a button. */
   function pressKey(event: KeyboardEvent): void {
-    if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'z' || event.target === field) return;
+    if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'z') return;
+    // The search has a field of its own.
+    if (event.target instanceof HTMLTextAreaElement) return;
     event.preventDefault();
     undo(event.shiftKey ? 'redo' : 'undo');
   }
 
-  function follow(): void {
-    canUndo = false;
+  function edit(next: string): void {
+    [text, canUndo] = [next, false];
+    // Several steps of Undo can come at once, and the drafts must see each text that they pass through.
+    openText.edit(next);
     requestAnimationFrame(keepLineInView);
   }
 
   /** The verdict covers the lower end of a small window: the line at the caret is scrolled to above it. */
   function keepLineInView(): void {
-    const selection = getSelection();
-    const verdict = page!.querySelector('.saying')!.getBoundingClientRect();
-    if (!selection?.rangeCount || document.activeElement !== field) return;
-    const hiddenPx = selection.getRangeAt(0).getBoundingClientRect().bottom + 20 - verdict.top;
+    const caret = view?.hasFocus && view.coordsAtPos(view.state.selection.main.head);
+    if (!caret) return;
+    const hiddenPx = caret.bottom + 20 - page!.querySelector('.saying')!.getBoundingClientRect().top;
     if (hiddenPx > 0) scrollBy(0, hiddenPx);
   }
   // A verdict with a button is taller than one without.
@@ -238,12 +258,15 @@
     <p id="how" class="muted">Press a word, drag a number, or type what happened: one sentence per line.</p>
     {#if textDrafts.hasUnsaved}<Unsaved />{/if}
   </div>
-  <div class="words" oninput={follow}>
+  <div class="words">
     <Field
-      bind:text
+      bind:this={field}
       bind:isWriting
-      bind:field
-      onput={keepFocus}
+      bind:view
+      {text}
+      isWanted={annotated !== undefined || failure !== ''}
+      oninput={edit}
+      onput={put}
       {diagnostics}
       inStatus={status?.is === 'mistaken' ? diagnostics[0] : undefined}
       judged={current?.judged ?? []}
@@ -251,15 +274,9 @@
       untested={current?.untested ?? []}
       example={exampleTexts[0]!.text}
     >
-      {#if annotated && field}
+      {#if annotated && view}
         {#await import('./controls/Controls.svelte') then { default: Controls }}
-          <Controls
-            {text}
-            {field}
-            answer={annotated}
-            onput={put}
-            onstep={() => ([canUndo, isWriting] = [true, false])}
-          />
+          <Controls {text} {view} answer={annotated} onput={put} onstep={change} />
         {/await}
       {/if}
     </Field>

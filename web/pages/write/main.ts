@@ -2,7 +2,6 @@ import { mount } from 'svelte';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { textIn } from '../../address/text-link.ts';
 import type { TextAnswer } from './first-answer.ts';
-import { caretIn, select, fieldText } from './field-text.ts';
 import { textDrafts } from './open-text.svelte.ts';
 import WritePage from './WritePage.svelte';
 
@@ -12,17 +11,11 @@ if (!target) throw new Error('write.html has no #app');
 textDrafts.migrate('written', (text) => [text]);
 
 // The built page has a field already, and someone may have started typing.
-const field = target.querySelector<HTMLElement>('[contenteditable]');
-const caret = field && caretIn(field);
-const opened = field
-  ? fieldText(field)
-  : (textIn(location.hash) ?? textDrafts.list()[0]?.text ?? exampleTexts[0]!.text);
+const field = target.querySelector('textarea');
+const selection =
+  field && field === document.activeElement ? ([field.selectionStart, field.selectionEnd] as const) : undefined;
+const opened = field?.value ?? textIn(location.hash) ?? textDrafts.list()[0]?.text ?? exampleTexts[0]!.text;
 const first = data?.textContent.trim().startsWith('{"') ? (JSON.parse(data.textContent) as TextAnswer) : undefined;
 // Replaces the prerendered HTML within one task, so nothing flickers.
 target.replaceChildren();
-mount(WritePage, { target, props: { opened, first } });
-const next = target.querySelector<HTMLElement>('[contenteditable]');
-if (next && typeof caret === 'number') {
-  next.focus();
-  select(next, caret, caret);
-}
+mount(WritePage, { target, props: { opened, selection, first } });

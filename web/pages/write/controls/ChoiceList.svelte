@@ -17,7 +17,7 @@
   function reveal(node: HTMLElement): void {
     node.scrollTop = 0;
     if (list.button) node.focus({ preventScroll: true });
-    if (!list.isCompletion) node.scrollIntoView({ block: 'nearest' });
+    node.scrollIntoView({ block: 'nearest' });
   }
 
   $effect(() => document.getElementById(optionId(active))?.scrollIntoView({ block: 'nearest' }));
@@ -26,7 +26,6 @@
 <div
   id={listId}
   class="list no-print"
-  class:short={list.isCompletion}
   role="listbox"
   tabindex="0"
   aria-label={list.label}
@@ -52,7 +51,6 @@
             onclick={() => onchoose(choice)}
           >
             {choice.label}
-            {#if list.isCompletion && at === Math.max(0, active)}<kbd aria-hidden="true">Tab</kbd>{/if}
           </button>
         {/if}
       {/each}
@@ -78,22 +76,14 @@
     box-shadow: 0 8px 28px rgb(0 0 0 / 0.14);
     scroll-margin: 8px;
   }
-  .short {
-    max-height: 190px;
-  }
   .group {
     padding: 8px 10px 2px;
-  }
-  .group,
-  kbd {
     color: var(--soft);
     font: 13px/1.3 var(--sans);
   }
   button {
     display: flex;
     align-items: center;
-    justify-content: space-between;
-    gap: 12px;
     width: 100%;
     min-height: 40px;
     padding: 4px 10px;
@@ -109,10 +99,5 @@
   [aria-selected='true'] {
     outline: 2px solid var(--calls);
     outline-offset: -2px;
-  }
-  @media (hover: none) {
-    kbd {
-      display: none;
-    }
   }
 </style>

@@ -1,46 +1,51 @@
-<!-- Turns the words of the field into controls: lists, numbers, completions and new lines. Loaded after the first verdict. -->
+<!-- Turns the words of the field into controls: lists, numbers and new lines. Loaded after the first verdict. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { closeCompletion, startCompletion } from '@codemirror/autocomplete';
+  import type { EditorView } from '@codemirror/view';
+  import { flushSync } from 'svelte';
   import { on } from 'svelte/events';
   import type { TextChoice, Control } from '../../../../core/authoring/language/edit/index.ts';
   import { failureMessage } from '../../../worker.ts';
-  import { caretIn, select } from '../field-text.ts';
+  import { markControls, markUnder } from '../editor/control-marks.ts';
   import type { TextAnswer } from '../first-answer.ts';
   import Assumptions from './Assumptions.svelte';
   import ChoiceList from './ChoiceList.svelte';
   import { askEditor } from './editor.ts';
   import { linkList, type OpenList } from './list.ts';
-  import Marks from './Marks.svelte';
-  import { boxAt, carryOver, markAt } from './marks.ts';
+  import { carryOver } from './marks.ts';
   import { editNumber, type NumberEdit } from './number-edit.svelte.ts';
 
   interface Props {
     text: string;
-    field: HTMLElement;
+    view: EditorView;
     /** The latest answer that has controls, which may be for an earlier text. */
     answer: TextAnswer;
     onput: (text: string) => void;
     /** A number has changed. */
-    onstep: () => void;
+    onstep: (text: string) => void;
   }
-  const { text, field, answer, onput, onstep }: Props = $props();
+  const { text, view, answer, onput, onstep }: Props = $props();
+
+  type Corner = Pick<DOMRect, 'left' | 'bottom'>;
 
   const lineKinds = ['fault', 'expect', 'participant', 'setting'] as const;
   const arrowSteps: Partial<Record<string, number>> = { ArrowUp: 1, ArrowDown: -1 };
+  const stepPx = 10;
 
-  let marks = $state<HTMLElement>();
   let list = $state.raw<OpenList>();
   let active = $state(-1);
-  let hovered = $state.raw<Control>();
   /** The number that ↑ and ↓ change. A caret that only passes through on its way up or down doesn’t pick one. */
   let picked = $state.raw<NumberEdit>();
-  /** The author may have started before this component loaded. */
-  let hasTyped = $state(untrack(() => document.activeElement === field));
   let notice = $state('');
   /** Counts the requests for a list, so that a late reply opens nothing. */
   let request = 0;
   let down = { x: 0, y: 0 };
+  /** Where the pointer was at the last step of a drag. */
+  let dragX: number | undefined;
+  /** Whether the last press began on a number. A finger's mouse events come after its drag has ended. */
+  let isOnNumber = false;
 
+  const field = $derived(view.contentDOM);
   const controls = $derived(carryOver(answer.controls ?? [], answer.text, text));
   const number = $derived(picked && numberAt(picked.from));
   const announced = $derived(list ? `${list.label}: ${list.choices.length}` : number ? wordsOf(number) : '');
@@ -48,31 +53,29 @@
   $effect(() => {
     const warmUp = () => void askEditor('warmUp').catch(report);
     const removers = [
-      on(field, 'keydown', pressKey),
+      // CodeMirror leaves an event alone if its default has been prevented on the way down.
+      on(view.dom, 'keydown', pressKey, { capture: true }),
+      on(view.dom, 'mousedown', pressMouse, { capture: true }),
       on(field, 'keyup', pickAtCaret),
-      on(field, 'beforeinput', noteTyping),
-      on(field, 'input', () => hasTyped || close()),
-      on(field, 'pointerdown', holdKeyboard),
-      on(field, 'mousedown', ({ x, y }) => (down = { x, y })),
+      on(field, 'beforeinput', reset),
+      on(field, 'pointerdown', pressPointer),
+      on(field, 'pointermove', drag),
+      on(field, 'lostpointercapture', () => (dragX = undefined)),
       on(field, 'click', pressWord),
-      on(field, 'mousemove', (event) => hover(controls[markAt(marks!, event)])),
-      on(field, 'mouseleave', () => hover(undefined)),
-      on(field, 'blur', reset),
+      on(field, 'blur', leave),
       on(field, 'focus', warmUp, { once: true }),
-      on(field.parentElement!, 'pointerenter', warmUp, { once: true }),
+      on(view.dom, 'pointerenter', warmUp, { once: true }),
     ];
     return () => removers.forEach((remove) => remove());
   });
 
   $effect(() => (list && !list.button ? linkList(field, active) : undefined));
 
-  // The figure comes first. A finished sentence gets no list until a space asks for more, since the list would cover its verdict.
+  $effect(() => markControls(view, controls, number));
+  // The choices are whole texts, which would take back any change that was made since.
   $effect(() => {
-    const caret = hasTyped && answer.text === text ? caretIn(field) : undefined;
-    const finished = answer.diagnostics.length === 0 ? /\S$/ : /[.!?] ?$/;
-    if (caret === undefined || finished.test(text.slice(0, caret))) return;
-    const timer = setTimeout(() => complete(caret), 80);
-    return () => clearTimeout(timer);
+    void text;
+    return close;
   });
 
   function wordsOf({ from, to }: Control): string {
@@ -88,8 +91,23 @@
     return control?.kind === 'number' ? control : undefined;
   }
 
-  function placeUnder({ left, bottom }: DOMRect): { x: number; y: number } {
-    const origin = field.getBoundingClientRect();
+  function controlUnder(event: MouseEvent): Control | undefined {
+    const from = markUnder(view, event);
+    return controls.find((control) => control.from === from);
+  }
+
+  /** @returns undefined while text is selected. */
+  function caretOf({ state }: EditorView): number | undefined {
+    return state.selection.main.empty ? state.selection.main.head : undefined;
+  }
+
+  /** CodeMirror has no box for a word that is far from the window. */
+  function boxAt(offset: number): Corner {
+    return view.coordsAtPos(offset) ?? field.getBoundingClientRect();
+  }
+
+  function placeUnder({ left, bottom }: Corner): { x: number; y: number } {
+    const origin = view.dom.getBoundingClientRect();
     return { x: left - origin.left, y: bottom - origin.top };
   }
 
@@ -99,7 +117,7 @@
 
   function close(): void {
     request++;
-    [list, hasTyped, notice] = [undefined, false, ''];
+    [list, notice] = [undefined, ''];
   }
 
   function reset(): void {
@@ -107,30 +125,28 @@
     picked = undefined;
   }
 
-  function open(
-    asked: Promise<readonly TextChoice[]>,
-    box: DOMRect,
-    rest: Omit<OpenList, 'choices' | 'x' | 'y'>,
-  ): void {
+  function leave(): void {
     reset();
+    field.inputMode = '';
+  }
+
+  function open(asked: Promise<readonly TextChoice[]>, box: Corner, rest: Omit<OpenList, 'choices' | 'x' | 'y'>): void {
+    reset();
+    closeCompletion(view);
     const [mine, place] = [request, placeUnder(box)];
     asked.then((choices) => {
       if (mine !== request) return;
       active = rest.button ? 0 : -1;
       if (choices.length > 0) list = { ...rest, ...place, choices };
-      else if (!rest.isCompletion)
+      else
         notice =
           answer.diagnostics.length > 0 ? 'Correct the text first, or use an example.' : 'Nothing else fits here.';
     }, report);
   }
 
-  function complete(caret: number): void {
-    open(askEditor('completionsAt', text, caret), boxAt(marks!, caret), { label: 'Completions', isCompletion: true });
-  }
-
   function openWord(word: Control): void {
     const label = `Choices for “${wordsOf(word)}”`;
-    open(askEditor('choicesAt', text, word.from), boxAt(marks!, word.from), { label });
+    open(askEditor('choicesAt', text, word.from), boxAt(word.from), { label });
   }
 
   function toggleList(label: string, button: HTMLElement, choices: () => Promise<readonly TextChoice[]>): void {
@@ -141,53 +157,64 @@
 
   function choose(choice: TextChoice): void {
     if (list?.button) field.inputMode = 'none';
-    field.focus({ preventScroll: true });
     reset();
     onput(choice.text);
-    select(field, choice.caret, choice.caret);
-  }
-
-  function hover(control: Control | undefined): void {
-    hovered = control;
-    field.style.cursor = control ? 'pointer' : '';
+    flushSync();
+    view.dispatch({ selection: { anchor: choice.caret } });
+    view.focus();
   }
 
   /** On a phone, the first tap on a word brings up its list, and the second the keyboard. */
-  function holdKeyboard(event: PointerEvent): void {
-    const isTyping = document.activeElement === field && field.inputMode === '';
-    const opensList = event.pointerType === 'touch' && !list && !isTyping && markAt(marks!, event) >= 0;
+  function pressPointer(event: PointerEvent): void {
+    const control = controlUnder(event);
+    isOnNumber = control?.kind === 'number' && event.button === 0;
+    if (isOnNumber) return grab(control!, event);
+    const isTyping = view.hasFocus && field.inputMode === '';
+    const opensList = event.pointerType === 'touch' && !list && !isTyping && control !== undefined;
     field.inputMode = opensList ? 'none' : '';
   }
 
+  function pressMouse(event: MouseEvent): void {
+    down = { x: event.x, y: event.y };
+    // The caret would take the place of the digits that `grab` has selected.
+    if (isOnNumber && field.contains(event.target as Node)) event.preventDefault();
+  }
+
   function pressWord(event: MouseEvent): void {
-    const word = controls[markAt(marks!, event)];
+    if (isOnNumber) return;
+    const word = controlUnder(event);
     // The selection can’t tell: a click inside one collapses it only after this event.
     const isSelecting = event.detail > 1 || event.shiftKey || Math.hypot(event.x - down.x, event.y - down.y) > 8;
     if (word && !isSelecting) openWord(word);
     else reset();
   }
 
-  /** Only the author’s own edits have a `beforeinput` event. */
-  function noteTyping({ inputType }: InputEvent): void {
-    reset();
-    hasTyped = /^(insert(Text|Comp|Line|Para)|deleteContent)/.test(inputType);
-  }
-
   function pick(control: Control | undefined): void {
-    if (control?.from !== picked?.from) picked = control && editNumber(field, control.from, onstep);
+    if (control?.from !== picked?.from) picked = control && editNumber(view, control.from, onstep);
   }
 
   function pickAtCaret({ key }: KeyboardEvent): void {
-    if (key === 'ArrowLeft' || key === 'ArrowRight') pick(numberAt(caretIn(field)));
+    if (key === 'ArrowLeft' || key === 'ArrowRight') pick(numberAt(caretOf(view)));
   }
 
   /** Selects the digits, so that typing replaces them. */
-  function grab(control: Control, { pointerType }: PointerEvent): void {
+  function grab(control: Control, { pointerType, pointerId, clientX }: PointerEvent): void {
     field.inputMode = pointerType === 'touch' && control !== number ? 'none' : '';
-    field.focus({ preventScroll: true });
+    // The number's own element is replaced with every step.
+    field.setPointerCapture(pointerId);
+    dragX = clientX;
     reset();
     pick(control);
-    select(field, control.from, control.from + /^[\d.,]+|\S*/.exec(wordsOf(control))![0].length);
+    const digits = /^[\d.,]+|\S*/.exec(wordsOf(control))![0];
+    view.dispatch({ selection: { anchor: control.from, head: control.from + digits.length } });
+    view.focus();
+  }
+
+  function drag({ clientX }: PointerEvent): void {
+    if (dragX === undefined) return;
+    const steps = Math.trunc((clientX - dragX) / stepPx);
+    dragX += steps * stepPx;
+    if (steps !== 0) step(steps);
   }
 
   function step(steps: number): void {
@@ -202,12 +229,11 @@
   }
 
   /** @returns whether the key was used. */
-  function handleListKey(key: string, { choices, button, isCompletion }: OpenList): boolean {
+  function handleListKey(key: string, { choices, button }: OpenList): boolean {
     if (key === 'ArrowDown') active = (active + 1) % choices.length;
     else if (key === 'ArrowUp' && active >= 0) active = (active || choices.length) - 1;
     else if (button && (key === 'Home' || key === 'End')) active = key === 'Home' ? 0 : choices.length - 1;
-    else if ((key === 'Enter' && active >= 0) || (key === ' ' && button) || (key === 'Tab' && isCompletion))
-      choose(choices[Math.max(0, active)]!);
+    else if ((key === 'Enter' && active >= 0) || (key === ' ' && button)) choose(choices[active]!);
     else if (key !== 'Escape') return false;
     else if (button) button.focus();
     else close();
@@ -215,24 +241,23 @@
   }
 
   /** @returns whether the key was used. */
-  function handleFieldKey({ key, altKey, ctrlKey }: KeyboardEvent, isPlain: boolean): boolean {
-    const [caret, steps] = [caretIn(field), arrowSteps[key]];
+  function handleFieldKey({ key, altKey }: KeyboardEvent, isPlain: boolean): boolean {
+    const [caret, steps] = [caretOf(view), arrowSteps[key]];
     if (steps && altKey && !picked) pick(numberAt(caret));
     if (steps && picked && (isPlain || altKey)) {
       step(steps);
       return true;
     }
-    if (caret === undefined || !((ctrlKey && key === ' ') || (altKey && key === 'ArrowDown'))) return false;
+    if (caret === undefined || !altKey || key !== 'ArrowDown') return false;
     const word = controlAt(caret);
     if (word) openWord(word);
-    else complete(caret);
+    else startCompletion(view);
     return true;
   }
 
   const keepFocus = (event: MouseEvent) => event.preventDefault();
 </script>
 
-<Marks {text} {controls} highlighted={[hovered, number]} bind:marks ongrab={grab} ondrag={step} />
 <div>
   <div class="wrap additions no-print">
     {#each lineKinds as kind (kind)}
@@ -257,13 +282,14 @@
     onoffer={(label, choice, button) => toggleList(label, button, () => Promise.resolve([choice]))}
   />
   <p id="keys" hidden>
-    Alt+Down lists what fits at the caret. On a number, Alt+Up and Alt+Down change it. Tab accepts a completion.
+    Alt+Down lists what fits at the caret. On a number, Alt+Up and Alt+Down change it. Tab accepts a completion, and F8
+    goes to the next mistake.
   </p>
 </div>
 {#if list}
   <ChoiceList {list} {active} onchoose={choose} onkeydown={pressKey} onblur={() => list?.button && close()} />
 {:else if picked}
-  {@const { x, y } = placeUnder(boxAt(marks!, picked.from))}
+  {@const { x, y } = placeUnder(boxAt(picked.from))}
   <div class="row stepper muted no-print" style:--x="{x}px" style:top="{y}px">
     <button type="button" tabindex="-1" aria-label="Decrease" onmousedown={keepFocus} onclick={() => step(-1)}>
       −

@@ -20,11 +20,11 @@
   let nearest = $state.raw<ReturnType<EditFunctions['nearestRun']>>();
   let failure = $state('');
 
-  const forCorrection = {
-    heading: 'Your text, as it would run once corrected',
+  const forOwnText = {
+    heading: 'Your text, changed so that it runs',
     button: 'Use this text',
-    figure: 'The run of the corrected text',
-    announcement: 'Your text doesn’t run yet. The figure shows it with the corrections.',
+    figure: 'The run of the changed text',
+    announcement: 'Your text doesn’t run yet. The figure shows a changed text that does.',
   };
   const forExample = {
     heading: 'Not your text: the nearest example that runs',
@@ -32,7 +32,7 @@
     figure: 'The example’s run, not yours',
     announcement: 'Your text doesn’t run. The figure shows the nearest example.',
   };
-  const words = $derived(nearest?.isCorrection ? forCorrection : forExample);
+  const words = $derived(nearest?.isOwn ? forOwnText : forExample);
 
   $effect(() => {
     const args = [text, corrected] as const;

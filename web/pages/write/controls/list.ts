@@ -6,8 +6,6 @@ export interface OpenList {
   /** Pixels from the field's top left corner. */
   x: number;
   y: number;
-  /** Opened by typing, not on request. */
-  isCompletion?: boolean;
   /** The button that opened it. Without one, the focus stays in the field. */
   button?: HTMLElement;
 }

@@ -15,26 +15,3 @@ export function carryOver(controls: readonly Control[], before: string, text: st
     return from >= end ? [{ ...control, from: from + shift, to: to + shift }] : [];
   });
 }
-
-/** @returns the index of the mark under a pointer, or -1. A mark's target is as tall as its row. */
-export function markAt(marks: HTMLElement, { clientX: x, clientY: y }: MouseEvent): number {
-  const isHit = ({ left, right, top, bottom }: DOMRect) =>
-    x >= left && x <= right && Math.abs(y - (top + bottom) / 2) <= 20;
-  return [...marks.children].findIndex((mark) => [...mark.getClientRects()].some(isHit));
-}
-
-/** @returns the box of the character at an offset, in a mirror of the text. Unlike the caret's own box, this works on an empty line. */
-export function boxAt(marks: HTMLElement, offset: number): DOMRect {
-  const range = document.createRange();
-  const texts = document.createTreeWalker(marks, NodeFilter.SHOW_TEXT);
-  let rest = offset;
-  for (let node = texts.nextNode() as Text | null; node; node = texts.nextNode() as Text | null) {
-    if (rest < node.length) {
-      range.setStart(node, rest);
-      range.setEnd(node, rest + 1);
-      break;
-    }
-    rest -= node.length;
-  }
-  return range.getClientRects()[0] ?? marks.getBoundingClientRect();
-}

@@ -30,9 +30,11 @@ test('names and numbers in prose don’t change the example', () => {
 });
 
 test('a text that mostly runs is its own example', () => {
-  expect(nearestExample('ana takes /a\n2 s: puase ana for 3 s\nit rains').text).toBe(
-    'ana takes /a\n2 s: pause ana for 3 s\n# Left out: it rains',
-  );
+  expect(nearestExample('ana takes /a\n2 s: puase ana for 3 s\nit rains')).toMatchObject({
+    text: 'ana takes /a\n2 s: pause ana for 3 s\n# Left out: it rains',
+    isOwn: true,
+  });
+  expect(nearestExample('a rate limit').isOwn).toBe(false);
 });
 
 test('names what can’t be simulated, and says when nothing is near', () => {

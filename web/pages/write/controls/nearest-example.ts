@@ -39,8 +39,8 @@ const topics: readonly (readonly [example: string, ...cues: RegExp[]])[] = [
 const nothingNear =
   'No example is close to this. Sentences can describe locks, elections, registrations, payments, retries, breakers and overload';
 
-/** @returns a text that runs, and what the author mentions that can't be simulated. */
-export function nearestExample(text: string): { text: string; unsupported: string[] } {
+/** @returns a text that runs, whether it is made of the author's own lines, and what the author mentions that can't be simulated. */
+export function nearestExample(text: string): { text: string; isOwn: boolean; unsupported: string[] } {
   const lines = normalizedLines(text.slice(0, limits.characters)).filter(Boolean).slice(0, limits.lines);
   const { script, diagnostics } = parse(lines.join('\n'));
   const wrong = diagnostics.flatMap(({ line, suggestion }) => (suggestion ? [] : (lines[line - 1] ?? [])));
@@ -53,11 +53,12 @@ export function nearestExample(text: string): { text: string; unsupported: strin
       lines,
     )
     .join('\n');
-  if (2 * wrong.length <= lines.length && parse(own).setup) return { text: own, unsupported };
+  if (2 * wrong.length <= lines.length && parse(own).setup) return { text: own, isOwn: true, unsupported };
   const words = lines.join('\n').toLowerCase();
   const [example] = topics.find(([, ...cues]) => cues.every((cue) => cue.test(words))) ?? [];
   return {
     text: example ?? stock('A frozen holder'),
+    isOwn: false,
     unsupported: example ? unsupported : [...unsupported, nothingNear],
   };
 }

@@ -1,4 +1,6 @@
-import { command, fieldText, rewrite, select } from '../field-text.ts';
+import { undo } from '@codemirror/commands';
+import type { EditorView } from '@codemirror/view';
+import { flushSync } from 'svelte';
 import { askEditor } from './editor.ts';
 
 export interface NumberEdit {
@@ -14,8 +16,8 @@ function samePlace(before: string, offset: number, text: string): number {
   return [...text.split('\n', lines.length - 1), lines.at(-1)].join('\n').length;
 }
 
-/** Changes one number of a field. However many steps that takes, one undo takes them back. */
-export function editNumber(field: HTMLElement, start: number, onchange: () => void): NumberEdit {
+/** Changes one number of the text. However many steps that takes, one undo takes them back. */
+export function editNumber(view: EditorView, start: number, onchange: (text: string) => void): NumberEdit {
   let from = $state(start);
   let [pending, isBusy] = [0, false];
   let original: string | undefined;
@@ -23,11 +25,12 @@ export function editNumber(field: HTMLElement, start: number, onchange: () => vo
 
   function write(before: string, text: string): void {
     if (before !== written) original = before;
-    else if (before !== original) command(field, 'undo');
+    else if (before !== original) undo(view);
     from = samePlace(before, from, text);
-    rewrite(field, (written = text));
-    if (document.activeElement === field) select(field, from, from);
-    onchange();
+    onchange((written = text));
+    // The page hands the text to the editor, where the next step reads it.
+    flushSync();
+    view.dispatch({ selection: { anchor: from } });
   }
 
   async function step(steps: number): Promise<void> {
@@ -36,10 +39,10 @@ export function editNumber(field: HTMLElement, start: number, onchange: () => vo
     isBusy = true;
     try {
       while (pending !== 0) {
-        const [before, by] = [fieldText(field), pending];
+        const [before, by] = [view.state.doc.toString(), pending];
         pending = 0;
         const next = await askEditor('stepNumber', before, from, by);
-        if (next !== before && fieldText(field) === before) write(before, next);
+        if (next !== before && view.state.doc.toString() === before) write(before, next);
       }
     } finally {
       isBusy = false;
