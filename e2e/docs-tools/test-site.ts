@@ -42,7 +42,7 @@ export interface SiteOptions {
 export interface Site {
   /** Shared by the tests of a file, so they must put back what they change. Every build after the first has a cache. */
   project: SiteProject;
-  /** Opens a page of the first build until the test ends. The test fails if the page throws or asks another host for anything. */
+  /** Opens a page of the first build, or a whole URL, until the test ends. The test fails if the page throws or asks another host for anything. */
   open: (path: string, options?: BrowserContextOptions) => Promise<Page>;
 }
 
@@ -68,7 +68,8 @@ export function testSite({ folder, build, output, placements, sample }: SiteOpti
 
   async function open(path: string, options?: BrowserContextOptions): Promise<Page> {
     browser ??= await chromium.launch({ executablePath: found.found?.executablePath, args: [...quietChromium] });
-    return openPage(browser, served!.origin, path, options);
+    const { origin, href } = new URL(path, served!.origin);
+    return openPage(browser, origin, href.slice(origin.length), options);
   }
 
   const views = [...new Set(placements.map(({ page }) => page))].flatMap((path) =>

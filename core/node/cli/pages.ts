@@ -14,8 +14,8 @@ import {
 } from '../docs/design-verdict.ts';
 import { hasPageExtension } from './find-pages.ts';
 import { checkFigure } from '../docs/check-figure.ts';
-import { scanPage, type PageElement } from '../docs/elements.ts';
-import { scanFences, type Fence, type FlawedFence, type PageFences } from '../docs/fences.ts';
+import type { PageElement } from '../docs/elements.ts';
+import type { Fence, FlawedFence } from '../docs/fences.ts';
 import { machineReader } from '../docs/fence-machine.ts';
 import { readFence } from '../../embedding/fence/read-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
@@ -40,6 +40,7 @@ import { UsageError } from '../../text/usage-error.ts';
 import { exitStatusOf, notTested, wordsOf } from '../../text/verdict.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import type { Options } from './options.ts';
+import { ownFigures, planPages, type AssembledFigure, type PagePlan, type PlacedFlaw } from './page-plan.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { editPage, requireKnownEncoding } from './edit-page.ts';
@@ -55,14 +56,15 @@ export async function checkPages(files: string[], options: Options): Promise<num
   if (site !== undefined && !write) throw new UsageError('--site requires --write');
   const results: FigureResult[] = [];
   const taken: TakenFiles = new Map();
-  for (const [at, file] of files.entries()) {
+  const plans = planPages(files);
+  for (const [at, plan] of plans.entries()) {
     const { checked, samples, pictures } = await againIfChanged(async () => {
       const page = withProgress((bar) =>
-        checkPage(file, options, (label, part) => bar.update(label, (at + part) / files.length)),
+        checkPage(plan, options, (label, part) => bar.update(label, (at + part) / plans.length)),
       );
       return { ...page, pictures: await picturesOf(page, options, taken) };
     });
-    for (const { line, flaw } of samples) printSkipped(flaw, { file, firstLine: line });
+    for (const { file, line, flaw } of samples) printSkipped(flaw, { file, firstLine: line + 1 });
     for (const figure of checked) {
       const result = 'design' in figure ? reportDesign(figure, options) : report(figure, options);
       results.push(withPicture(result, pictures.get(figure), json));
@@ -70,7 +72,7 @@ export async function checkPages(files: string[], options: Options): Promise<num
   }
   const isEmpty = results.every(({ outcome }) => outcome === 'skipped') && !options['allow-empty'];
   if (json) writeOut(`${JSON.stringify({ texts: results.map(({ summary }) => summary) })}\n`);
-  else if (results.length > 0 || !isEmpty) writeOut(`${summaryLine(files.length, results)}\n`);
+  else if (results.length > 0 || !isEmpty) writeOut(`${summaryLine(plans.length, results)}\n`);
   if (!isEmpty) return results.reduce((worst, { status }) => Math.max(worst, status), 0);
   const verdict = notTested({
     code: 'no-figure',
@@ -111,78 +113,80 @@ function summaryLine(pageCount: number, results: readonly FigureResult[]): strin
   return `${counted(results.length, 'figures')} in ${counted(pageCount, 'pages')}: ${counts.join(', ') || 'nothing to check'}`;
 }
 
-type PageFigure = Fence | PageElement | Pick<Fence, 'line' | 'text' | 'isDesign'>;
+type PageFigure = Fence | PageElement | AssembledFigure | Pick<Fence, 'line' | 'text' | 'isDesign'>;
 
-/** In the order of the page. Any other file is one text or design. */
-function figuresIn(file: string, page: string): { figures: PageFigure[] } & Omit<PageFences, 'fences'> {
-  if (!hasPageExtension(file))
-    return { figures: [{ line: 1, text: page, isDesign: isDesign(file, page) }], flawed: [] };
-  const syntax = syntaxOf(file);
-  const { elements, comments } = scanPage(page, syntax);
-  if (syntax === 'html') return { figures: elements, flawed: [] };
-  const { fences, flawed } = scanFences(page, syntax);
-  const isShown = ({ line }: Fence): boolean => !comments.some(([from, to]) => from < line && line < to);
-  const figures = [...fences.filter(isShown), ...elements].sort((a, b) => a.line - b.line);
-  return { figures, flawed: flawed.filter(isShown) };
+/** Any other file is one text or design. */
+function figuresIn(plan: PagePlan, page: string): { figures: PageFigure[]; flawed: FlawedFence[] } {
+  if (!hasPageExtension(plan.file))
+    return { figures: [{ line: 1, text: page, isDesign: isDesign(plan.file, page) }], flawed: [] };
+  const { figures, flawed } = ownFigures(plan, page);
+  return { figures: [...figures, ...plan.assembled], flawed };
 }
 
 interface CheckedPage {
-  file: string;
+  plan: PagePlan;
   /** With the verdicts that `--write` has added. */
   bytes: Buffer;
   checked: (Checked | PageDesign)[];
   /** The fences that only have our name as their title. They get a warning, but never fail. */
-  samples: FlawedFence[];
+  samples: PlacedFlaw[];
 }
 
 function checkPage(
-  file: string,
+  plan: PagePlan,
   { seeds = '20', write, draw, site, 'run-modules': runModules }: Options,
   show: (label: string, part: number) => void,
 ): CheckedPage {
+  const { file } = plan;
   const bytes = fileBytes(file, largestPageMb);
   const page = fileText(file, bytes);
   if ((write || draw) && syntaxOf(file) !== 'html') requireKnownEncoding(file, bytes, write ? '--write' : '--draw');
-  const { figures, flawed } = figuresIn(file, page);
+  const { figures, flawed } = figuresIn(plan, page);
   const lines = page.split('\n');
   const check = (figure: PageFigure, at: number): Checked => {
-    const { line } = figure;
+    const place = placeOf(figure, file);
     const onSeed = (done: number) => {
       collectGarbage();
-      show(`${file}:${line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / figures.length);
+      show(`${place.file}:${place.line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / figures.length);
     };
     const runs = { seeds: Number(seeds), ticks: true, onSeed };
-    if ('attributes' in figure) return { file, line, ...checkElement(figure, runs) };
+    if ('attributes' in figure) return { ...place, ...checkElement(figure, runs) };
     const { text } = figure;
     const isFence = 'before' in figure;
     const sentences = withoutDrawingSettings(text);
-    if (!isFence && !sentences.split('\n').some(settingIn))
-      return { file, line, text, proof: prove(sentences, { ...runs, draws: false }) };
+    if (!isFence && !place.origins && !sentences.split('\n').some(settingIn))
+      return { ...place, text, proof: prove(sentences, { ...runs, draws: false }) };
     const proof = checkFigure(readFence(text), {
       ...runs,
       draws: false,
-      readMachine: machineReader(file, { runModules }),
+      readMachine: machineReader(place.file, { runModules }),
     });
-    return { file, line, text, proof, verdict: isFence ? verdictLine(lines, figure, proof, site) : undefined };
+    return { ...place, text, proof, verdict: isFence ? verdictLine(lines, figure, proof, site) : undefined };
   };
   const checked = figures.map((figure, at): Checked | PageDesign => {
     if ('attributes' in figure || !figure.isDesign) return withoutTrace(check(figure, at));
-    show(`${file}:${figure.line}`, at / figures.length);
+    const place = placeOf(figure, file);
+    show(`${place.file}:${place.line}`, at / figures.length);
     const { mistake, verdict, claims, findings, gaps, warnings, evidence } = checkDesign(figure.text, undefined, {
-      page: file,
+      page: place.file,
     });
     const design = { mistake, verdict, claims, findings, gaps, warnings, evidence, logs: [] };
     return {
-      file,
-      line: figure.line,
+      ...place,
       design,
       verdict: 'before' in figure ? designVerdictLine(lines, figure, design) : undefined,
     };
   });
   const hiding = flawed.filter(({ flaw }) => flaw.hidesFigure);
+  const flaws = [
+    ...flawed
+      .filter(({ line }) => !figures.some((figure) => 'before' in figure && figure.line === line))
+      .map(({ line, flaw }) => ({ file, line: line - 1, flaw })),
+    ...plan.flaws,
+  ];
   const verdicts = checked.flatMap(({ verdict }) => verdict ?? []);
   return {
-    file,
+    plan,
     bytes: write ? editPage(file, bytes, verdictEdits(verdicts)) : bytes,
     checked: [
       ...checked.map((result, at) => {
@@ -190,25 +194,31 @@ function checkPage(
         const flaw = isFence && hiding.find(({ line }) => line === result.line)?.flaw;
         return { ...result, isFence, ...(flaw && { skipped: [flaw], skippedLine: result.line - 1 }) };
       }),
-      ...hiding
-        .filter(({ line }) => !figures.some((figure) => 'before' in figure && figure.line === line))
-        .map(({ line, flaw }) => ({ file, line: line - 1, text: '', proof: withoutClaims(), skipped: [flaw] })),
+      ...flaws
+        .filter(({ flaw }) => flaw.hidesFigure)
+        .map(({ flaw, ...place }) => ({ ...place, text: '', proof: withoutClaims(), skipped: [flaw] })),
     ],
-    samples: flawed.filter(({ flaw }) => !flaw.hidesFigure),
+    samples: flaws.filter(({ flaw }) => !flaw.hidesFigure),
   };
+}
+
+function placeOf(figure: PageFigure, page: string): Pick<Checked, 'file' | 'line' | 'origins'> {
+  const file = 'file' in figure ? figure.file : page;
+  return { file, line: figure.line, ...('origins' in figure && { origins: figure.origins }) };
 }
 
 /** Checks the pictures under a page's fences, or draws them. It finds the fences again, since `--write` may have moved them. */
 async function picturesOf(
-  { file, bytes, checked }: CheckedPage,
+  { plan, bytes, checked }: CheckedPage,
   { draw, 'run-modules': runModules }: Options,
   taken: TakenFiles,
 ): Promise<Map<Checked | PageDesign, PictureRemark | undefined>> {
+  const { file } = plan;
   const results = checked.filter(({ isFence }) => isFence);
   if (results.length === 0) return new Map();
   const text = fileText(file, bytes);
   if (!draw && !text.includes(pictureSuffix)) return new Map();
-  const fences = figuresIn(file, text).figures.filter((figure) => 'before' in figure);
+  const fences = figuresIn(plan, text).figures.filter((figure) => 'before' in figure);
   const passed = results.map(
     (result) => ('design' in result ? designStatus(result.design) : exitStatus(result.proof)) === 0,
   );
@@ -240,13 +250,14 @@ function withPicture(result: FigureResult, remark: PictureRemark | undefined, js
 interface Checked extends CheckedElement {
   file: string;
   line: number;
+  origins?: readonly string[];
   isFence?: boolean;
   /** The line that `skipped` is about, if that is a fence's opening line. */
   skippedLine?: number;
   verdict?: VerdictLine | undefined;
 }
 
-interface PageDesign extends Pick<Checked, 'file' | 'line' | 'isFence' | 'verdict'> {
+interface PageDesign extends Pick<Checked, 'file' | 'line' | 'origins' | 'isFence' | 'verdict'> {
   design: DesignReport;
 }
 
@@ -275,7 +286,7 @@ function report(checked: Checked, { json, write }: Options): FigureResult {
   const unchecked = isIllustration ? undefined : skipped;
   const judged = proof.headline?.verdict;
   if (!json) {
-    const place = { file, firstLine: line };
+    const place = { file, firstLine: line, origins: checked.origins };
     const { isTTY } = process.stdout;
     printWarnings({ warnings }, place);
     for (const diagnostic of diagnosticLines(proof, place)) writeErr(`${diagnostic}\n`);
@@ -309,7 +320,7 @@ function reportDesign(checked: PageDesign, { json, write }: Options): FigureResu
   const { file, line, design, verdict } = checked;
   const outdated = !write && verdict?.isOutdated ? verdict.at + 1 : undefined;
   if (!json) {
-    const place = { file, firstLine: line };
+    const place = { file, firstLine: line, origins: checked.origins };
     printDesignWarnings(design, place);
     if (design.mistake) writeErr(`${located(design.mistake, place)}\n`);
     else if (design.claims.length === 0) writeOut(`${file}:${line}: ${withoutClaim}\n`);

@@ -24,12 +24,12 @@ export interface PageElement {
 const mixOf = ({ source: plain }: RegExp, special: string): string => `${plain}*(?:(?:${special})${plain}*)*`;
 const bracesAround = (inner: string): string => String.raw`\{${mixOf(/[^{}]/, inner)}\}`;
 
-const literal = [
+export const literal = [
   `"${mixOf(/[^"\\\n]/, /\\./.source)}"`,
   `'${mixOf(/[^'\\\n]/, /\\./.source)}'`,
   `\`${mixOf(/[^`\\]/, /\\[^]/.source)}\``,
 ].join('|');
-const braces = bracesAround(bracesAround(/\{[^{}]*\}/.source));
+export const braces = bracesAround(bracesAround(/\{[^{}]*\}/.source));
 const attributeList = mixOf(/[^<>"'{]/, `"[^"]*"|'[^']*'|${braces}`);
 const tag = String.raw`<(?<name>[a-z][\w.:-]*)(?<attributes>[\s/]${attributeList})?>`;
 const htmlComment = /<!--[^]*?(?:-->|$)/.source;
@@ -37,12 +37,15 @@ const mdxComment = /\{\s*\/\*(?:(?!\{\s*\/\*)[^])*?\*\/\s*\}/.source;
 const escapeOrCodeSpan = /\\.|(?<!`)(?<ticks>`+)(?!`)(?:(?!\n\s*\n)[^])*?(?<!`)\k<ticks>(?!`)/.source;
 const mdxString = String.raw`(?:\{|\nexport const \w+ =)\s*(?:${literal})`;
 
+/** What an MDX page only quotes: comments, strings and inline code. */
+export const quotingTokens = [htmlComment, mdxComment, mdxString, escapeOrCodeSpan];
+
 /** Everything that may hide an element, or be one. */
 const tokens: Record<PageSyntax, string[]> = {
   html: [htmlComment, tag],
   // Docusaurus reads .md files as MDX.
   markdown: [htmlComment, mdxComment, escapeOrCodeSpan, tag],
-  mdx: [htmlComment, mdxComment, mdxString, escapeOrCodeSpan, tag],
+  mdx: [...quotingTokens, tag],
 };
 const samples = ['script', 'style', 'textarea', 'title', 'xmp', 'code', 'pre'];
 
@@ -88,7 +91,7 @@ function isOurTag(name: string): boolean {
 }
 
 /** @returns a page with its front matter and code blocks as empty lines, and without the marks of quotations. */
-function withoutCodeBlocks(page: string, syntax: PageSyntax): string {
+export function withoutCodeBlocks(page: string, syntax: PageSyntax): string {
   const body = bodyOf(page);
   const lines = body.split('\n');
   scanBlocks(body, syntax, ({ type, from, to }) => {
@@ -157,7 +160,7 @@ function withoutFallback(inner: string): string {
 }
 
 /** @returns the value of a JavaScript number or string, and undefined for any other expression. */
-function constantIn(expression: string): string | undefined {
+export function constantIn(expression: string): string | undefined {
   const code = expression.trim();
   if (/^-?\d[\d._]*$/.test(code)) return code.replaceAll('_', '');
   if (!new RegExp(`^(?:${literal})$`).test(code) || /\$\{|\\[ux]/.test(code)) return undefined;

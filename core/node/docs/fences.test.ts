@@ -64,6 +64,7 @@ test.each<[PageSyntax, string, number[]]>([
   ['markdown', '---\nsample: |\n  @\n---\n<pre>\n@\n</pre>', []],
   ['markdown', '1. one\n    - two\n\n        @', [5]],
   ['markdown', '!!! note\n    @\n\n    === "Tab"\n\n        @\n\n???+ tip\n\n        @', [3, 9]],
+  ['markdown', 'a.  one\n\n    @\n\niv) two\n\n    @', [4, 10]],
   ['markdown', 'Term\n:   meaning\n\n    @\n\n[^1]: note\n\n    @', [5, 11]],
   ['markdown', '<details>\n<summary>More</summary>\n@\n</details>', [4]],
   ['markdown', '<Tabs>\n  <Tab\n    value="a"\n  >\n    @\n  </Tab>\n</Tabs>', [6]],

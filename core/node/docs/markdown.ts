@@ -31,8 +31,9 @@ function rawHtml(state: StateBlock, line: number, end: number, isProbe: boolean)
   return true;
 }
 
-/** Admonitions, tabs, footnotes, definitions, and the tags of templates. */
-const containerMark = /^(?:(?:!!!|\?\?\?\+?|===[+!]*|:{3,}|\/{3,}) *[\w"{]|\[\^.*\]:|: |\{%|\{\{[<%])/;
+/** Admonitions, tabs, footnotes, definitions, lettered lists, and the tags of templates. */
+const containerMark =
+  /^(?:(?:!!!|\?\?\?\+?|===[+!]*|:{3,}|\/{3,}) *[\w"{]|\[\^.*\]:|: |(?:[a-zA-Z#]|[ivxlc]+|[IVXLC]+)[.)] |\{%|\{\{[<%])/;
 const openTag = /^<[a-z][\w.-]*(?=[\s>]|$)(?!.*(?:<\/|\/>))|^<summary|<zootrope-figure[^>]*$/i;
 
 function tagContinues(state: StateBlock, line: number): boolean {
