@@ -29,6 +29,7 @@ beforeAll(async () => {
   write('core/node/own-machine/json-thread.ts', 'process.exit();');
   write('core/node/design/design-thread.ts', 'process.exit();');
   write('core/node/docs/mkdocs-process.ts', 'process.exit();');
+  write('core/node/docs/docusaurus/loader.ts', 'export default () => "";');
   write('core/guest/main.ts', 'export const load = () => {};');
   write('core/guest/design/main.ts', 'export const load = () => {};');
   write('core/embedding/stepper/main.ts', 'document.title = "stepper";');

@@ -1,17 +1,13 @@
-import { checkOpeningLine, fenceFigure, type FenceOptions } from './docs/fence-figure.ts';
-import { fenceKind } from './docs/fences.ts';
+import { astroCacheKey } from './docs/astro/cache-key.ts';
+import { guardedInAstro } from './docs/astro/in-astro.ts';
+import { figureBlock, type BlockNode, type FigureBlock } from './docs/code-block.ts';
+import { importedPages, importNode, loaderModule } from './docs/docusaurus/imports.ts';
+import { figureData, type FenceOptions } from './docs/fence-figure.ts';
 import { pictureAfter } from './docs/picture-node.ts';
-import { stepperUrl } from './docs/steps.ts';
 
 export type { FenceOptions };
 
-/** The fields of an mdast node that are used here. */
-interface Node {
-  type: string;
-  lang?: string | null;
-  meta?: string | null;
-  value?: string;
-  position?: { start: { line: number } } | undefined;
+interface Node extends BlockNode {
   children?: Node[];
   data?: object;
 }
@@ -19,54 +15,52 @@ interface Node {
 /** Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for remark and what is built on it: `remarkPlugins: [zootrope]`. */
 export default function zootrope(options?: FenceOptions) {
   return (tree: object, { path = 'page', data = {} }: { path?: string | undefined; data?: object }): void => {
-    // Docusaurus names its compiler. Its pages are modules, and React before 19 doesn't run a script element that it renders.
-    const isBundled = 'compilerName' in data;
-    removePictures(tree as Node);
-    const blocks = codeUnder(tree as Node);
-    const fences = blocks.filter(isFence);
-    for (const block of blocks)
-      checkOpeningLine(infoOf(block), block.value ?? '', { ...locationOf(block, path), kind: kindOf(block) }, options);
-    for (const fence of fences) draw(fence, path, options, !isBundled);
-    if (isBundled && fences.length > 0 && options?.steps !== false) (tree as Node).children?.push(stepperImport());
+    // Docusaurus names its compiler.
+    if ('compilerName' in data) return importFigures(tree as Node, path, options);
+    guardedInAstro(path, options, (options, onFile) => {
+      for (const [node, { text, ...at }] of figuresIn(tree as Node, path, options))
+        replace(node, { type: 'zootrope', data: figureData(text, { ...at, onFile }, options) });
+    });
   };
 }
 
-const infoOf = ({ lang, meta }: Node): string => `${lang} ${meta}`;
+Object.assign(zootrope, { toJSON: () => astroCacheKey() });
 
-const kindOf = (node: Node) => fenceKind(infoOf(node), node.value ?? '');
+function importFigures(tree: Node, page: string, options: FenceOptions | undefined): void {
+  const statements = tree.children!.flatMap(({ type, value = '' }) => (type === 'mdxjsEsm' ? value : []));
+  for (const name of importedPages(statements.join('\n')))
+    tree.children!.push(importNode(loaderModule({ importedBy: page, options }, name)));
+  for (const [at, [node, figure]] of [...figuresIn(tree, page, options)].entries()) {
+    const name = `ZootropeFigure${at}`;
+    replace(node, { type: 'mdxJsxFlowElement', name, attributes: [], children: [] });
+    tree.children!.push(importNode(loaderModule({ figure, options }, page), name));
+  }
+}
 
-const locationOf = ({ position }: Node, file: string) => ({ file, firstLine: (position?.start.line ?? 0) + 1 });
-
-const isFence = (node: Node): boolean => node.type === 'code' && kindOf(node) !== undefined;
-
-function codeUnder(node: Node): Node[] {
-  return node.type === 'code' ? [node] : (node.children ?? []).flatMap(codeUnder);
+/** Also removes the pictures that the figures replace. */
+function figuresIn(tree: Node, page: string, options: FenceOptions | undefined): Map<Node, FigureBlock> {
+  const figures = new Map<Node, FigureBlock>();
+  function visit(node: Node): void {
+    const figure = figureBlock(node, page, options);
+    if (figure) figures.set(node, figure);
+    else node.children?.forEach(visit);
+  }
+  visit(tree);
+  removePictures(tree, figures);
+  return figures;
 }
 
 /** @param above the pictures that were found among the node's siblings. */
-function removePictures(node: Node, above: readonly object[] = []): void {
+function removePictures(node: Node, figures: ReadonlyMap<Node, unknown>, above: readonly object[] = []): void {
   const { children } = node;
   if (!children) return;
-  const found = children.flatMap((child, at) => (isFence(child) && pictureAfter(children, at)) || []);
+  const found = children.flatMap((child, at) => (figures.has(child) && pictureAfter(children, at)) || []);
   const pictures = [...above, ...found];
   if (pictures.length > 0) node.children = children.filter((child) => !pictures.includes(child));
-  for (const child of children) removePictures(child, found);
+  for (const child of children) removePictures(child, figures, found);
 }
 
-function stepperImport(): Node {
-  const body = [
-    { type: 'ImportDeclaration', specifiers: [], attributes: [], source: { type: 'Literal', value: stepperUrl } },
-  ];
-  return { type: 'mdxjsEsm', value: '', data: { estree: { type: 'Program', sourceType: 'module', body } } };
-}
-
-function draw(node: Node, file: string, options: FenceOptions | undefined, withScript: boolean): void {
-  const at = { ...locationOf(node, file), kind: kindOf(node) };
-  const { tagName, properties, children } = fenceFigure(node.value ?? '', at, options, withScript);
-  // MDX doesn't accept raw HTML, so the figure is passed as elements.
-  node.type = 'zootrope';
-  node.data = { hName: tagName, hProperties: properties, hChildren: children };
-  delete node.value;
-  delete node.lang;
-  delete node.meta;
+function replace(node: Node, replacement: Node): void {
+  for (const key of Object.keys(node)) if (key !== 'position') Reflect.deleteProperty(node, key);
+  Object.assign(node, replacement);
 }

@@ -1,17 +1,11 @@
 import { fileURLToPath } from 'node:url';
-import { checkOpeningLine, fenceMarkup, type FenceOptions } from './docs/fence-figure.ts';
-import { fenceKind } from './docs/fences.ts';
+import { astroCacheKey } from './docs/astro/cache-key.ts';
+import { guardedInAstro } from './docs/astro/in-astro.ts';
+import { figureBlock, type BlockNode } from './docs/code-block.ts';
+import { figureData, type FenceOptions } from './docs/fence-figure.ts';
 import { pictureAfter, type MarkdownNode } from './docs/picture-node.ts';
 
 export type { FenceOptions };
-
-/** The fields of a code block that are used here. */
-interface Code {
-  lang?: string | null;
-  meta?: string | null;
-  value: string;
-  position?: { start: { line: number } } | undefined;
-}
 
 /** The part of a visitor’s context that is used here. */
 interface Context {
@@ -21,27 +15,38 @@ interface Context {
   removeNode?(node: never): void;
 }
 
+/** Its `data` says which element it becomes. Sätteri 0.9 takes only the standard types of nodes. */
+interface FigureNode {
+  type: 'blockquote';
+  children: [];
+  data: Record<string, unknown>;
+}
+
 /** Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for Sätteri, Astro 7’s Markdown processor: `mdastPlugins: [zootrope()]`. */
 export default function zootrope(options?: FenceOptions) {
+  function draw(node: object, context: Context): FigureNode | undefined {
+    const page = context.fileURL ? fileURLToPath(context.fileURL) : 'page';
+    return guardedInAstro(page, options, (options, onFile) => {
+      const figure = figureBlock(node as BlockNode, page, options);
+      if (!figure) return undefined;
+      removePicture(node, context);
+      return { type: 'blockquote', children: [], data: figureData(figure.text, { ...figure, onFile }, options) };
+    });
+  }
   return {
     name: 'zootrope',
     options: { position: true },
-    code(node: Code, context: Context): { rawHtml: string } | undefined {
-      const { lang, meta, value, position } = node;
-      const { fileURL } = context;
-      const info = `${lang} ${meta}`;
-      const kind = fenceKind(info, value);
-      const file = fileURL ? fileURLToPath(fileURL) : 'page';
-      const firstLine = (position?.start.line ?? 0) + 1;
-      checkOpeningLine(info, value, { file, firstLine, kind }, options);
-      if (!kind) return undefined;
-      removePicture(node, context);
-      return { rawHtml: fenceMarkup(value, { file, firstLine, kind }, options) };
-    },
+    code: draw,
+    mdxJsxFlowElement: draw,
+    mdxJsxTextElement: draw,
+    mdxFlowExpression: draw,
+    mdxTextExpression: draw,
+    mdxjsEsm: draw,
+    toJSON: () => astroCacheKey(options),
   };
 }
 
-function removePicture(fence: Code, context: Context): void {
+function removePicture(fence: object, context: Context): void {
   const parent = context.parent?.(fence as never) as MarkdownNode | undefined;
   const at = context.indexOf?.(fence as never);
   const picture = at === undefined ? undefined : pictureAfter(parent?.children ?? [], at);

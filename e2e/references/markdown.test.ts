@@ -44,10 +44,13 @@ test('remark gives the same figure, as elements', () => {
   expect(same.match(/<(rect|path|text) [^>]*/g)).toEqual(html.match(/<(rect|path|text) [^>]*/g));
 });
 
-test('Sätteri, which Astro 7 reads Markdown with, gets the same markup', () => {
+test('Sätteri, which Astro 7 reads Markdown with, gets the same elements', () => {
   const { code } = satteri({ seeds: 2 });
-  expect(code({ lang: 'zootrope', value: text }, {})).toEqual({ rawHtml: md.render(fence(text)) });
-  expect(code({ lang: 'js', value: 'let a;' }, {})).toBeUndefined();
+  const node = { type: 'code', lang: 'zootrope', value: text };
+  const { data } = code(node, {})!;
+  remark({ seeds: 2 })(node, {});
+  expect(node).toEqual({ type: 'zootrope', data });
+  expect(code({ type: 'code', lang: 'js', value: 'let a;' }, {})).toBeUndefined();
 });
 
 test('a claim that is not true stops the build, with the line of the file', () => {

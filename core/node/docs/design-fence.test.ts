@@ -26,7 +26,7 @@ const tools: Record<string, (code: string, meta: string) => string> = {
     remark(options)(tree, {});
     return JSON.stringify(tree);
   },
-  satteri: (code, meta) => satteri(options).code(nodeOf(code, meta), {})?.rawHtml ?? '',
+  satteri: (code, meta) => JSON.stringify(satteri(options).code(nodeOf(code, meta), {}) ?? ''),
   'the command': (code, meta) => drawnPage(pageOf(code, meta), 'page', options),
 };
 

@@ -45,7 +45,7 @@ test('every plugin draws JSON from beside the page, without permission', () => {
   const tree = { type: 'root', children: [{ ...code }] };
   remark()(tree, { path: page });
   expect(JSON.stringify(tree)).toContain('"value":"Draft"');
-  expect(satteri().code(code, { fileURL: pathToFileURL(page) })!.rawHtml).toContain('>Draft</text>');
+  expect(JSON.stringify(satteri().code(code, { fileURL: pathToFileURL(page) }))).toContain('"value":"Draft"');
   expect(drawn('machine: ../beside.json\ncaption: An order')).toMatch(
     />Beside<\/text>.*<figcaption dir="auto">An order\./,
   );

@@ -1,4 +1,4 @@
-/** The bundles that run as a process or a thread of their own. build-core.js lists them. */
+/** The bundles that run as a process, a thread or a bundler's loader. build-core.js lists them. */
 import { fileURLToPath } from 'node:url';
 import { type ResourceLimits, Worker } from 'node:worker_threads';
 import { packageFile } from './version.ts';
