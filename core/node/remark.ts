@@ -2,7 +2,7 @@ import { astroCacheKey } from './docs/astro/cache-key.ts';
 import { guardedInAstro } from './docs/astro/in-astro.ts';
 import { figureBlock, type BlockNode, type FigureBlock } from './docs/code-block.ts';
 import { importedPages, importNode, loaderModule } from './docs/docusaurus/imports.ts';
-import { figureData, type FenceOptions } from './docs/fence-figure.ts';
+import type { FenceOptions } from './docs/fence-figure.ts';
 import { pictureAfter } from './docs/picture-node.ts';
 
 export type { FenceOptions };
@@ -17,9 +17,9 @@ export default function zootrope(options?: FenceOptions) {
   return (tree: object, { path = 'page', data = {} }: { path?: string | undefined; data?: object }): void => {
     // Docusaurus names its compiler.
     if ('compilerName' in data) return importFigures(tree as Node, path, options);
-    guardedInAstro(path, options, (options, onFile) => {
-      for (const [node, { text, ...at }] of figuresIn(tree as Node, path, options))
-        replace(node, { type: 'zootrope', data: figureData(text, { ...at, onFile }, options) });
+    guardedInAstro(path, options, (applied, draw) => {
+      for (const [node, figure] of figuresIn(tree as Node, path, applied))
+        replace(node, { type: 'zootrope', data: draw(figure) });
     });
   };
 }

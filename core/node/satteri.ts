@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { astroCacheKey } from './docs/astro/cache-key.ts';
 import { guardedInAstro } from './docs/astro/in-astro.ts';
 import { figureBlock, type BlockNode } from './docs/code-block.ts';
-import { figureData, type FenceOptions } from './docs/fence-figure.ts';
+import type { FenceOptions } from './docs/fence-figure.ts';
 import { pictureAfter, type MarkdownNode } from './docs/picture-node.ts';
 
 export type { FenceOptions };
@@ -24,24 +24,24 @@ interface FigureNode {
 
 /** Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for Sätteri, Astro 7’s Markdown processor: `mdastPlugins: [zootrope()]`. */
 export default function zootrope(options?: FenceOptions) {
-  function draw(node: object, context: Context): FigureNode | undefined {
+  function visit(node: object, context: Context): FigureNode | undefined {
     const page = context.fileURL ? fileURLToPath(context.fileURL) : 'page';
-    return guardedInAstro(page, options, (options, onFile) => {
-      const figure = figureBlock(node as BlockNode, page, options);
+    return guardedInAstro(page, options, (applied, draw) => {
+      const figure = figureBlock(node as BlockNode, page, applied);
       if (!figure) return undefined;
       removePicture(node, context);
-      return { type: 'blockquote', children: [], data: figureData(figure.text, { ...figure, onFile }, options) };
+      return { type: 'blockquote', children: [], data: draw(figure) };
     });
   }
   return {
     name: 'zootrope',
     options: { position: true },
-    code: draw,
-    mdxJsxFlowElement: draw,
-    mdxJsxTextElement: draw,
-    mdxFlowExpression: draw,
-    mdxTextExpression: draw,
-    mdxjsEsm: draw,
+    code: visit,
+    mdxJsxFlowElement: visit,
+    mdxJsxTextElement: visit,
+    mdxFlowExpression: visit,
+    mdxTextExpression: visit,
+    mdxjsEsm: visit,
     toJSON: () => astroCacheKey(options),
   };
 }

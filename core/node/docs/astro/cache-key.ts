@@ -6,7 +6,7 @@
  * so losing the record costs a rebuild, and never keeps an old figure.
  */
 import { createHash, randomUUID } from 'node:crypto';
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isJson } from '../../../embedding/fence/machine-file.ts';
@@ -27,7 +27,7 @@ interface Heading {
 interface NamedFile {
   file: string;
   page: string;
-  /** Missing for a module that is run, because what it imports isn't known. */
+  /** Undefined if the file is missing, or is a module that is run, whose imports aren't known. */
   hash?: string | undefined;
 }
 
@@ -42,9 +42,10 @@ export function astroCacheKey(options?: FenceOptions): object | undefined {
 }
 
 export function recordNamedFile(file: string, page: string, { runModules }: FenceOptions): void {
-  const named: NamedFile = { file, page, hash: runModules && !isJson(file) ? undefined : hashOf([file]) };
   if (isAstroDev()) restartOnChange(file, page);
   try {
+    const isKnown = existsSync(file) && (!runModules || isJson(file));
+    const named: NamedFile = { file, page, hash: isKnown ? hashOf([file]) : undefined };
     appendFileSync(recordFile(), `${JSON.stringify(named)}\n`);
   } catch {
     forgetAstroCache();

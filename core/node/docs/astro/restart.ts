@@ -12,7 +12,9 @@ export function restartOnChange(file: string, page: string): void {
   if (!config || watched.has(file)) return;
   watched.add(file);
   // Polling follows a file that an editor replaces when it saves.
-  watchFile(file, { persistent: false, interval: 500 }, () => {
+  watchFile(file, { persistent: false, interval: 500 }, (now, before) => {
+    // A missing file is reported once without having changed.
+    if (now.ctimeMs === before.ctimeMs) return;
     try {
       utimesSync(config, new Date(), new Date());
     } catch {
