@@ -11,14 +11,17 @@ async function fromDialog(page: Page, lesson: string): Promise<string> {
   await page.getByRole('button', { name: 'Share or embed' }).click();
   await page.getByRole('group', { name: 'In any web page' }).getByRole('button', { name: 'Copy' }).click();
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
-  return page.evaluate(() => navigator.clipboard.readText());
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  // A reader may also select the code.
+  expect(await page.getByRole('group', { name: 'In any web page' }).locator('pre').textContent()).toBe(copied);
+  return copied;
 }
 
-const offers: Record<string, (page: Page, site: string) => Promise<string>> = {
+const offers: Record<string, (page: Page, site: string) => Promise<string> | string> = {
   'a lesson’s ending': (page) => fromDialog(page, 'idempotency'),
   'a primer': (page) => fromDialog(page, 'how-retries-work'),
   'a run': async (page) => (await shareFigure(page)).snippet,
-  'sentences with a picture': async (_, site) => `<script type="module" src="${site}embed/zootrope-figure.js"></script>
+  'sentences with a picture': (_, site) => `<script type="module" src="${site}embed/zootrope-figure.js"></script>
     <zootrope-figure><img src="${site}two-holders.png" alt="Two holders" width="600"><pre>mia takes /lock</pre></zootrope-figure>`,
 };
 

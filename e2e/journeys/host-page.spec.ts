@@ -41,7 +41,7 @@ async function places(page: Page): Promise<string[]> {
     .locator('text, button, input, a, summary')
     .evaluateAll((parts) =>
       parts.flatMap((part) => {
-        const host = (part.getRootNode() as ShadowRoot).host;
+        const { host } = part.getRootNode() as Partial<ShadowRoot>;
         const frame = (part.closest('svg') ?? host ?? part.closest('figure')).getBoundingClientRect();
         const { x, y, width } = part.getBoundingClientRect();
         const numbers = [x - frame.x, y - frame.y, width].map(Math.round);
@@ -138,6 +138,7 @@ test('a dark page prints each figure light and without controls, unless its them
   expect(await darkOnes(page)).toEqual(Object.keys(shown));
   await page.emulateMedia({ media: 'print' });
   expect(await darkOnes(page)).toEqual(['fixed fence', 'fixed element']);
+  await expect(page.getByTitle('still fence').locator('figcaption')).toHaveCSS('color', 'rgb(29, 31, 35)');
   await expect(page.locator('button:not(.term), input, summary').filter({ visible: true })).toHaveCount(0);
   await expect(page.getByTitle('fence', { exact: true }).locator('svg:visible')).toHaveCount(1);
 });
@@ -160,7 +161,7 @@ test('a page from "figure" prints light', async ({ page }) => {
 
 test('a figure that starts hidden fits once it is shown, in a narrow box with a reset for icons', async ({ page }) => {
   const trouble = watchForTrouble(page);
-  const folded = Object.entries(kinds()).map(([title, html]) => [title, `<details>${html}</details>`]);
+  const folded = Object.entries(kinds()).map(([title, html]) => [title, `<details>${html}</details>`] as const);
   await open(
     page,
     Object.fromEntries(folded),

@@ -212,8 +212,13 @@
     box-shadow: 0 8px 32px #0004;
     color: var(--ink);
   }
-  /* The controls keep their room, because the picture isn't redrawn for paper. */
+  /* No script redraws the picture for paper, so it keeps its layout, and shrinks as a whole. The tangent divides two lengths. */
   @media print {
+    figure {
+      width: var(--picture-width);
+      scale: min(1, tan(atan2(100cqw, var(--picture-width))));
+      transform-origin: 0 0;
+    }
     .primer :global(:is(button:not(.term), input, .controls)) {
       visibility: hidden;
     }

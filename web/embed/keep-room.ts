@@ -22,7 +22,8 @@ export function keepRoom(picture: HTMLElement, needsAt: (width: number) => Pictu
     // Skips hidden parts and popovers.
     const last = parts.findLast((part) => part.offsetParent === picture.offsetParent)!;
     const aroundPx = last.offsetTop + last.offsetHeight - picture.offsetHeight;
-    sheet.replaceSync(`:host{--extra:${extraPx}px;--least-picture:${leastPx}px;--around-picture:${aroundPx}px}`);
+    const heights = `--extra:${extraPx}px;--least-picture:${leastPx}px;--around-picture:${aroundPx}px`;
+    sheet.replaceSync(`:host{${heights};--picture-width:${picture.clientWidth}px}`);
   }
 
   // Resizing what is being observed would raise an error in the page, so it waits for the next frame.

@@ -16,10 +16,10 @@ const styles = `${stepperStyles}
 button{font:inherit;color:inherit;background:none;border:1px solid #888;border-radius:6px;min-width:72px;min-height:40px;cursor:pointer}
 button[aria-disabled=true]{opacity:.45;cursor:default}
 p{text-align:start;overflow-wrap:anywhere;font-size:max(14px,.875em);line-height:1.45;border-inline-start:2px solid #8888;padding-inline-start:10px}
-.tall{padding:0 8px;background:var(--zootrope-ground,Canvas);color:CanvasText}
+@media screen{.tall{padding:0 8px;background:var(--zootrope-ground,Canvas);color:CanvasText}}
 ::slotted(p){display:none!important}
 ::slotted(svg){margin:0!important}
-@media print{:host{color-scheme:light}.ways{display:none}.tall{background:none;color:inherit}}`;
+@media print{:host{color-scheme:light}.ways{display:none}}`;
 
 function addControls(host: HTMLElement, { nodes, steps, initial }: PackedSteps): void {
   function unpack(index: number): Drawing['children'][number] {

@@ -10,9 +10,15 @@ const unindexedTags: readonly string[] = ['svg', 'p', 'summary'];
 
 const wordTags: readonly string[] = ['text', 'title', 'desc', 'p', 'figcaption', 'summary'];
 
-/** Paper can neither scroll a wide drawing nor unfold the text. */
-const printRules =
-  '[data-figure=zootrope] svg{min-width:0!important}[data-figure=zootrope] details:not([open]){display:none!important}';
+const ours = '[data-figure=zootrope]';
+const printRules = [
+  // A dark page's pale text can't be read on paper.
+  `figure${ours}{color:#1d1f23!important;background:#fff!important}`,
+  `${ours} :is(figcaption,p,details,summary,pre){color:inherit!important;background:none!important}`,
+  // Paper can neither scroll a wide drawing nor unfold the text.
+  `${ours} svg{min-width:0!important}`,
+  `${ours} details:not([open]){display:none!important}`,
+].join('');
 
 /** @returns a copy of the figure that prints in light colours, and whose only searchable words are its caption and its fence's. */
 export function forHostPage(figure: Element): Element {

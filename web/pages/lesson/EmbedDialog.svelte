@@ -14,11 +14,14 @@
     onclose: () => void;
   }
   const { lesson, beat, link, isLinkCopied, onclose }: Props = $props();
-  const tag = (name: string, attributes: string, content = ''): string => `<${name} ${attributes}>${content}</${name}>`;
-  const script = $derived(new URL('embed/zootrope-figure.js', link).href);
-  const elementWith = (picture: string): string =>
-    tag('script', `type="module" src="${escaped(script)}"`) +
-    tag('zootrope-figure', `lesson="${lesson}"${beat ? '' : ' view="ending"'} href="${escaped(link)}"`, picture);
+  const tag = (name: string, attributes: string): string => `<${name} ${attributes}></${name}>`;
+  const script = $derived(
+    tag('script', `type="module" src="${escaped(new URL('embed/zootrope-figure.js', link).href)}"`),
+  );
+  const opening = $derived(
+    `${script}<zootrope-figure lesson="${lesson}"${beat ? '' : ' view="ending"'} href="${escaped(link)}">`,
+  );
+  const closing = '</zootrope-figure>';
   const snippets = $derived({
     'In Markdown, with the plugin': [
       '```zootrope',
@@ -47,18 +50,17 @@
     </button>
   </header>
   <h3>Embed {beat ? 'its figures' : 'the two pictures'}</h3>
-  <div role="group" aria-label="In any web page">
-    <div class="row">
-      <h4>In any web page</h4>
-      {#await embedPicture(lesson, beat, link) then picture}
-        <CopyButton text={elementWith(picture)} />
-      {:catch}
-        <span role="alert">Its picture didn’t load. Check your connection, and reload the page.</span>
-      {/await}
+  {#await embedPicture(lesson, beat, link) then picture}
+    <div role="group" aria-label="In any web page">
+      <div class="row">
+        <h4>In any web page</h4>
+        <CopyButton text={opening + picture + closing} />
+      </div>
+      <pre>{opening}<span class="picture" aria-hidden="true">{picture}</span>{closing}</pre>
     </div>
-    <!-- The picture's markup is too long to show. -->
-    <pre>{elementWith('…')}</pre>
-  </div>
+  {:catch}
+    <div role="alert">The code for a web page didn’t load. Check your connection, and reload the page.</div>
+  {/await}
   {#each Object.entries(snippets) as [title, code] (title)}
     <div role="group" aria-label={title}>
       <div class="row">
@@ -89,7 +91,6 @@
   .row {
     justify-content: space-between;
     gap: 12px;
-    min-height: 40px;
     margin-block: 4px;
   }
   p {
@@ -111,6 +112,15 @@
     background: var(--wash);
     font: 13px/1.35 var(--mono);
     white-space: pre-wrap;
+  }
+  /* Its markup is too long to show, but a selection includes all of it. */
+  .picture {
+    display: inline-block;
+    max-width: 6ch;
+    overflow: hidden;
+    vertical-align: bottom;
+    text-overflow: ellipsis;
+    white-space: pre;
   }
   .quiet {
     flex: none;
