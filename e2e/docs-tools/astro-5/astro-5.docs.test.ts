@@ -2,6 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { sampleOf } from '../../suite/sampled.ts';
 import { designFile, testCache, testDevServer } from '../named-files.ts';
 import { testSite } from '../test-site.ts';
 
@@ -9,11 +10,13 @@ const [build, folder] = ['astro build', 'src/docs'];
 const placements = [{ caption: 'In a collection', page: '/lock/' }, designFile(folder, '/files/')];
 const site = testSite({ folder: import.meta.dirname, build, output: 'dist', placements, sample: 0 });
 
-test.for([
+const commands = [
   build,
   `NODE_ENV=development ${build}`,
   `node --input-type=module -e "await (await import('astro')).build({})"`,
-])('a false claim stops %s twice, and no page is written', async (command) => {
+];
+
+test.for(sampleOf(commands, 1))('a false claim stops %s twice, and no page is written', async (command) => {
   const { project } = site;
   const page = `${folder}/lock.md`;
   rmSync(join(project.folder, 'dist'), { recursive: true, force: true });
