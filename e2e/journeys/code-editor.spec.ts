@@ -125,6 +125,7 @@ test('a keyboard completes a call, finds an error at its line, and leaves @engin
   const marked = page.locator('.cm-line.cm-error');
   await page.keyboard.press('Control+Enter');
   await expect(marked).toHaveAttribute('data-line', '2');
+  await expect(marked).toHaveAttribute('data-note', /^ReferenceError/);
   await expect(code(page)).toHaveAccessibleDescription(/^Line 2: .*nothing.*press Esc, then Tab/);
   await page.keyboard.type('\n\nlet = = 1;');
   await expect(marked).toHaveCount(0);
@@ -132,7 +133,7 @@ test('a keyboard completes a call, finds an error at its line, and leaves @engin
   await expect(marked).toHaveAttribute('data-line', '5');
   await page.keyboard.press('ControlOrMeta+Home');
   await page.keyboard.press('F8');
-  await expect(page.locator('.cm-tooltip-lint')).toContainText('Unexpected');
+  await expect(page.locator('.cm-tooltip-lint')).toContainText('SyntaxError');
   await page.emulateMedia({ colorScheme: 'dark' });
   expect(await violations(page)).toEqual([]);
 
@@ -166,11 +167,11 @@ test.describe('on a touch phone', () => {
     await page.locator('[data-line="2"]').tap();
     await page.keyboard.type('at(0, () => fault.');
     await expect(completion(page, /^kill/)).toBeInViewport({ ratio: 0.99 });
-    expect(await violations(page)).toEqual([]);
     await completion(page, /^kill/).tap();
     await page.keyboard.type('(db));');
     expect(await textOf(design(page))).toBe("const db = store('DB');\nat(0, () => fault.kill(db));");
-    await expect(page.getByLabel('Verdict', { exact: true })).toContainText('It runs');
+    await expect(page.locator('[aria-label=Verdict][aria-busy=false]')).toContainText('It runs');
+    expect(await violations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   });
 });

@@ -279,7 +279,7 @@ test.describe('once a design has been broken', () => {
         document.querySelector<HTMLElement>('[aria-label=Verdict] button')!.click();
       }),
     );
-    await page.keyboard.press('Enter');
+    await page.keyboard.press('Space');
     await expect(heading(page)).toHaveText('Stopped after 0 runs.');
   });
 

@@ -42,4 +42,7 @@ export const theme = EditorView.theme({
   '.cm-completionDetail': { marginLeft: '1em', color: 'var(--soft)', fontStyle: 'normal' },
   '[aria-selected] > .cm-completionDetail': { color: 'inherit' },
   '.cm-tooltip.cm-completionInfo': { padding: '6px 10px', whiteSpace: 'normal' },
+  // Without room beside the list, a description would cover its options. CodeMirror places it with inline styles.
+  '.cm-tooltip.cm-completionInfo[class*="-narrow"]': { inset: '100% 0 auto !important', width: 'auto' },
+  '.cm-tooltip-above > .cm-tooltip.cm-completionInfo[class*="-narrow"]': { inset: 'auto 0 100% !important' },
 });

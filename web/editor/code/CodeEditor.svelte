@@ -153,13 +153,13 @@
       background: color-mix(in srgb, var(--calls) 11%, var(--panel));
       box-shadow: inset 3px 0 var(--calls);
     }
-    :is(.cm-freeze, .cm-pill, .cm-aside) {
+    .cm-freeze,
+    .cm-line[data-note]::after {
       font: 600 13px/18px var(--sans);
       letter-spacing: normal;
       white-space: normal;
     }
     .cm-freeze {
-      display: block;
       overflow: hidden;
       border-block: 1px dashed var(--waits-ink);
       padding: 0.5em 6px 0.5em var(--editor-left);
@@ -169,25 +169,9 @@
         transparent 3px 7px
       );
     }
-    .cm-pill {
-      float: right;
-      margin: 1px 0 1px 8px;
-      border-radius: 9px;
-      padding: 0 8px;
-      background: var(--tone);
-      color: var(--ground);
-    }
-    /* It starts where the code ends, and takes the rest of the row. */
-    .cm-aside {
-      position: absolute;
-      bottom: 1px;
-      width: -moz-available;
-      width: -webkit-fill-available;
-      overflow: hidden;
-      color: var(--tone);
-      text-indent: 12px;
-      text-overflow: ellipsis;
-      white-space: nowrap;
+    .cm-line[data-note]::after {
+      content: attr(data-note);
+      content: attr(data-note) / '';
     }
     .cm-comment {
       color: var(--soft);
@@ -204,6 +188,26 @@
     .cm-focused .cm-matchingBracket {
       outline: 1px solid var(--line);
     }
+  }
+  .code-editor:not(.live) :global(.cm-line[data-note]::after) {
+    float: right;
+    margin: 1px 0 1px 8px;
+    border-radius: 9px;
+    padding: 0 8px;
+    background: var(--tone);
+    color: var(--ground);
+  }
+  /* It starts where the code ends, and takes the rest of the row. */
+  .code-editor.live :global(.cm-line[data-note]::after) {
+    position: absolute;
+    bottom: 1px;
+    width: -moz-available;
+    width: -webkit-fill-available;
+    overflow: hidden;
+    color: var(--tone);
+    text-indent: 12px;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
   /* The rest of a wrapped line is indented further than its start. */
   .live :global(.cm-line) {

@@ -19,29 +19,27 @@ const none: LineNotes = { marks: [], pointers: [], edited: [], currentLine: unde
 const notes = Facet.define<LineNotes, LineNotes>({ combine: ([first = none]) => first });
 const shown = new Compartment();
 
-/** The verdict says the same, so a screen reader gets only the code. */
-class NoteWidget extends WidgetType {
+/** A note between two lines. The verdict says the same, so a screen reader gets only the code. */
+class GapWidget extends WidgetType {
   readonly text: string;
-  readonly className: string;
 
-  constructor(text: string, className: string) {
+  constructor(text: string) {
     super();
     this.text = text;
-    this.className = className;
   }
 
-  override eq({ text, className }: NoteWidget): boolean {
-    return text === this.text && className === this.className;
+  override eq({ text }: GapWidget): boolean {
+    return text === this.text;
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const { text: textContent, className } = this;
-    const element = Object.assign(document.createElement('span'), { textContent, className, ariaHidden: 'true' });
+    const properties = { textContent: this.text, className: 'cm-freeze', ariaHidden: 'true' };
+    const element = Object.assign(document.createElement('div'), properties);
     element.addEventListener('animationend', () => view.requestMeasure());
     return element;
   }
 
-  /** A press on a note puts the caret in its line. */
+  /** A press on it puts the caret in the next line. */
   override ignoreEvent(): boolean {
     return false;
   }
@@ -49,7 +47,7 @@ class NoteWidget extends WidgetType {
 
 export const lineNotes: Extension = [
   shown.of([]),
-  EditorView.decorations.compute([notes, 'doc'], widgetsOf),
+  EditorView.decorations.compute([notes, 'doc'], gapsOf),
   EditorView.decorations.of(({ state, viewportLineBlocks }) => {
     const starts = new Set(viewportLineBlocks.map(({ from }) => from));
     return Decoration.set([...starts].map((from) => lineLook(state.doc.lineAt(from), state.facet(notes)).range(from)));
@@ -76,22 +74,20 @@ function scrollBox(view: EditorView, offset: number): true {
   return true;
 }
 
-function widgetsOf(state: EditorState): DecorationSet {
-  const { marks, isLive } = state.facet(notes);
-  const widgets = marks.flatMap(({ line, kind, text, isAbove }, at) => {
-    const isCovered = isLive && marks.findLastIndex((other) => other.line === line) !== at;
-    if (line < 1 || line > state.doc.lines || isCovered) return [];
-    const { from, to } = state.doc.line(line);
-    if (isAbove)
-      return Decoration.widget({ widget: new NoteWidget(text, 'cm-freeze'), block: true, side: -1 }).range(from);
-    const widget = new NoteWidget(text, `${isLive ? 'cm-aside' : 'cm-pill'} cm-${kind}`);
-    return Decoration.widget({ widget, side: 1 }).range(to);
-  });
-  return Decoration.set(widgets, true);
+function gapsOf(state: EditorState): DecorationSet {
+  const gaps = state
+    .facet(notes)
+    .marks.filter(({ line, isAbove }) => isAbove && line >= 1 && line <= state.doc.lines)
+    .map(({ line, text }) =>
+      Decoration.widget({ widget: new GapWidget(text), block: true, side: -1 }).range(state.doc.line(line).from),
+    );
+  return Decoration.set(gaps, true);
 }
 
-function lineLook({ number, text }: Line, { marks, pointers, edited, currentLine }: LineNotes): Decoration {
-  const kind = marks.findLast(({ line, isAbove }) => line === number && !isAbove)?.kind;
+/** A note is an attribute that the styles show. With a widget there, Chromium adds a line when the text is typed over. */
+function lineLook({ number, text }: Line, { marks, pointers, edited, currentLine, isLive }: LineNotes): Decoration {
+  const beside = marks.filter(({ line, isAbove }) => line === number && !isAbove).slice(isLive ? -1 : 0);
+  const kind = beside.at(-1)?.kind;
   // The letters would cover the line's number, which the verdict cites for a marked line.
   const here = kind ? [] : pointers.filter(({ at }) => at === number - 1).map(({ letter }) => letter);
   const classes = [kind, edited[number - 1] && 'changed', currentLine === number && 'current'].filter(Boolean);
@@ -100,6 +96,7 @@ function lineLook({ number, text }: Line, { marks, pointers, edited, currentLine
     attributes: {
       'data-line': String(number),
       style: `--indent: ${countColumn(/^\s*/.exec(text)![0], 2)}`,
+      ...(kind && { 'data-note': beside.map((mark) => mark.text).join(' · ') }),
       ...(here.length > 0 && { 'data-here': here.length > 2 ? `×${here.length}` : here.join('') }),
     },
   });
