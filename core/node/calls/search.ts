@@ -12,6 +12,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
 import type { Gap } from '../../text/verdict.ts';
 import { resultOf, type CallsResult, type LoggedRun } from './result.ts';
+import { searchTrialCall, type RunWith, type TrialSearch } from './search-trial-call.ts';
 import type { LostAs } from './virtual/options.ts';
 
 /** `isFinal` is true for a run that may be reported. */
@@ -19,7 +20,7 @@ type RunText = (text: string, how: { isFinal: boolean; lostAs?: LostAs | undefin
 
 interface Findings extends CallsSearch {
   /** The option that `lines` need. */
-  lostAs?: LostAs;
+  lostAs?: LostAs | undefined;
   /** About a run that held. */
   caveat?: string | undefined;
 }
@@ -29,6 +30,8 @@ const failsSometimes: Gap = {
   says: 'Your code fails with this fault only sometimes.',
   advice: 'Create its state inside the setup, so that every run starts afresh.',
 };
+
+const staysHalfOpen = 'Your code then stops sending requests, like a circuit breaker that stays half-open.';
 
 const nothingToTry: Gap = {
   code: 'nothing-to-judge',
@@ -58,19 +61,29 @@ export async function searchCalls(
     lackedRetryAfter ??= played.lackedRetryAfter;
     return played;
   });
-  if (!found.lines && variesLoss) found = await searchLosses(calm as PlayedText, found, runText);
+  const runWith: RunWith = (lines, lostAs) =>
+    runText(withLines(calm, lines), { isFinal: false, lostAs }).catch((error: unknown) => {
+      if (!(error instanceof CallsTextError)) throw error;
+      return undefined;
+    });
+  if (!found.lines && variesLoss) found = await searchLosses(calm as PlayedText, found, runWith);
+  const trials = found.lines ? undefined : await searchTrialCall(calm as PlayedText, runWith, variesLoss);
+  const isStuck = trials?.stuck?.isBroken;
+  if (isStuck) found = { ...found, ...trials.stuck, mayBeShorter: false };
+  found.unjudged += trials?.unjudged ?? 0;
   const { lines, lostAs, mayBeShorter } = found;
   if (lines) {
     const fault = lines.join('\n') || undefined;
     const played = await runText(withLines(calm, lines), { isFinal: true, lostAs });
     const shorter = mayBeShorter ? 'A shorter fault may do the same.' : '';
     const advice = lostAs ? `To repeat that, also set the option lostAs: '${lostAs}'.` : shorter;
-    const result = resultOf(played, { fault, remark: `${advice} ${assumption}`.trim(), isInSearch: true });
+    const remarks = [isStuck && `That hits the first request after an outage. ${staysHalfOpen}`, advice, assumption];
+    const result = resultOf(played, { fault, remark: remarks.filter(Boolean).join(' '), isInSearch: true });
     return result.holds ? resultOf(played, { spoiler: failsSometimes, fault }) : result;
   }
   if (found.judged.length === 0) return asWritten.holds ? resultOf(calm, { spoiler: nothingToTry }) : asWritten;
   const caveat = found.caveat && !fetchTimeoutIn(calm) ? ` With lostAs: 'stall', ${found.caveat}` : '';
-  const tried = describeTried(found, variesLoss);
+  const tried = describeTried(found, variesLoss) + describeTrials(trials!);
   return resultOf({ ...calm, lackedRetryAfter }, { remark: `${remark} ${tried}${caveat}`.trim(), isInSearch: true });
 }
 
@@ -78,7 +91,7 @@ const withLines = ({ text }: { text: string }, lines: readonly string[]): string
   [text.trimEnd(), ...lines].join('\n');
 
 /** So far, messages were lost whole and silently. Many clients act differently after a reset, or once they have the headers. */
-async function searchLosses(calm: PlayedText, before: CallsSearch, runText: RunText): Promise<Findings> {
+async function searchLosses(calm: PlayedText, before: CallsSearch, runWith: RunWith): Promise<Findings> {
   const found: Findings = { ...before, judged: [...before.judged] };
   const probes = [
     { lostAs: 'reset' as const, lines: [dropReply(calm)] },
@@ -87,10 +100,7 @@ async function searchLosses(calm: PlayedText, before: CallsSearch, runText: RunT
   let unfinished: (typeof probes)[number] | undefined;
   for (const probe of probes) {
     const { lostAs, lines } = probe;
-    const played = await runText(withLines(calm, lines), { isFinal: false, lostAs }).catch((error: unknown) => {
-      // The lines may conflict with the text's own, or take it beyond a limit.
-      if (!(error instanceof CallsTextError)) throw error;
-    });
+    const played = await runWith(lines, lostAs);
     if (!played) continue;
     const { status } = verdictOfCalls(played, { isInSearch: true });
     if (status === 'broken') return { ...found, ...probe };
@@ -100,6 +110,16 @@ async function searchLosses(calm: PlayedText, before: CallsSearch, runText: RunT
     else if (played.cut || isSpoiled(played.run!.trace)) found.unjudged++;
   }
   return { ...found, ...unfinished };
+}
+
+function describeTrials({ stuck, recovered }: TrialSearch): string {
+  if (stuck) {
+    const option = stuck.lostAs ? ` with lostAs: '${stuck.lostAs}'` : '';
+    const advice = 'Your text allows that; to forbid it, add a line such as “expect no failed call after 2 min”.';
+    return ` It also added “${stuck.lines.join('” and “')}”${option}. ${staysHalfOpen} ${advice}`;
+  }
+  if (recovered === 0) return '';
+  return ` It also made the first request after an outage fail in ${counted(recovered, 'ways')}, and your code went on calling.`;
 }
 
 const lossKinds: readonly string[] = ['reset', 'stall', 'cut'];

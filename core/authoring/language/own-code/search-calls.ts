@@ -6,7 +6,7 @@ import type { Candidate } from '../../../analysis/search/candidates.ts';
 import type { InjectionPoint, SearchLimits } from '../../../analysis/search/moments.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
-import type { SendRecord } from '../../../trace/record.ts';
+import type { SendRecord, Trace } from '../../../trace/record.ts';
 import { shortestKillMs } from '../build/check-overload.ts';
 import { participantsOf } from '../build/participants.ts';
 import { calledName } from '../judge/event-times.ts';
@@ -101,7 +101,7 @@ const asFailure = ({ text = '' }) => ({ text, fault: { type: 'fail' as const } }
  * A text that expects calm from some time on allows a recovery between its last fault and that time, so added faults end no later
  * than its own. If it has none, they may use half of the time.
  */
-function latestFaultEndMs({ script, injected = [] }: PlayedText & Pick<TextRun, 'injected'>): number {
+export function latestFaultEndMs({ script, injected = [] }: PlayedText & Pick<TextRun, 'injected'>): number {
   const deadlines = script.expects.flatMap(({ claim }) => {
     const { bound } = claim;
     return bound && 'atMs' in bound.than && (bound.is === 'after' || isAboutRecovery(claim)) ? bound.than.atMs : [];
@@ -118,7 +118,7 @@ function latestFaultEndMs({ script, injected = [] }: PlayedText & Pick<TextRun, 
   return ends.length > 0 ? Math.max(...ends) : calmMs / 2;
 }
 
-const serviceIn = (calm: PlayedText): string =>
+export const serviceIn = (calm: PlayedText): string =>
   spellingOf(calm, participantOf(calm.setup.served!), 'first') ?? calledName(calm.setup)!;
 
 /** @returns the faults added to a run, and a 503 for the last request that the service could answer. */
@@ -131,6 +131,13 @@ function withError({ script, run }: TextRun | PlayedText, calm: PlayedText, late
 const errorAt = (calm: PlayedText, atMs: number): string =>
   `${Math.floor(atMs)} ms: ${serviceIn(calm)} fails 100 % of calls for 1 ms`;
 
+export function repliesIn({ records }: Trace, calm: PlayedText): SendRecord[] {
+  const service = participantOf(calm.setup.served!);
+  return records.filter(
+    (record): record is SendRecord => record.kind === 'send' && participantOf(record.actor) === service,
+  );
+}
+
 /** The records that the runs of `lostReplies` may have in all. */
 const lostReplyRecords = 3000;
 
@@ -141,11 +148,7 @@ const lostReplyRecords = 3000;
 export function lostReplies(calm: PlayedText): string[][] {
   const { trace } = calm.run;
   const latestMs = latestFaultEndMs(calm);
-  const service = participantOf(calm.setup.served!);
-  const replies = trace.records.filter(
-    (record): record is SendRecord =>
-      record.kind === 'send' && participantOf(record.actor) === service && record.atMs < latestMs,
-  );
+  const replies = repliesIn(trace, calm).filter(({ atMs }) => atMs < latestMs);
   const byKind = new Map<string, string[]>();
   for (const reply of replies) {
     const { sent, ended } = ownRequestsOf(trace).get(textOf(reply.message, 'call')!)!;
