@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import type { JSONReport, JSONReportSuite, JSONReportTestResult } from 'playwright/types/testReporter';
 import { lastingPort, lastingPorts } from '../servers/free-port.ts';
 
-export type TitledResult = JSONReportTestResult & { title: string };
+export type TitledResult = JSONReportTestResult & { title: string; isExpected: boolean };
 
 /** The environment without the variables by which a Playwright worker knows itself. */
 export function outsidePlaywright(): NodeJS.ProcessEnv {
@@ -41,21 +41,24 @@ export async function runPlaywright(folder: string, args: string[], env: object 
  * and a free port in `$SERVICE_PORT`. A folder with a configuration of its own gets five ports from `$FIRST_PORT` on instead.
  *
  * @param use the options of its configuration.
+ * @param env further variables for a folder with a configuration of its own.
  */
 export async function runFixtureProject(
   name: string,
   use: object = {},
+  env: object = {},
 ): Promise<{ results: TitledResult[]; remove: () => void }> {
   const root = join(import.meta.dirname, '../..');
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-project-'));
   cpSync(join(root, 'e2e/fixtures/playwright', name), folder, { recursive: true });
+  cpSync(join(root, 'e2e/fixtures/playwright/keep-worker.mjs'), join(folder, 'keep-worker.mjs'));
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(root, join(folder, 'node_modules/zootrope'));
   for (const each of ['playwright', 'xstate'])
     symlinkSync(join(root, 'node_modules', each), join(folder, 'node_modules', each));
   const remove = (): void => rmSync(folder, { recursive: true });
   if (existsSync(join(folder, 'playwright.config.mjs')))
-    return { results: await runPlaywright(folder, [], { FIRST_PORT: await lastingPorts(5) }), remove };
+    return { results: await runPlaywright(folder, [], { ...env, FIRST_PORT: await lastingPorts(5) }), remove };
   const port = await lastingPort();
   const server = `http://127.0.0.1:${port}`;
   const command = `node node_modules/zootrope/dist/core/node/cli.js serve --port 0 --control ${port}`;
@@ -77,5 +80,10 @@ export function figureOf(path: string): string {
 }
 
 function resultsIn({ specs, suites = [] }: JSONReportSuite): TitledResult[] {
-  return [...specs.map(({ title, tests }) => ({ title, ...tests[0]!.results.at(-1)! })), ...suites.flatMap(resultsIn)];
+  const own = specs.map(({ title, tests: [test] }) => ({
+    title,
+    isExpected: test!.status === 'expected',
+    ...test!.results.at(-1)!,
+  }));
+  return [...own, ...suites.flatMap(resultsIn)];
 }

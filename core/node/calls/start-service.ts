@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { checkOptions, numberThat, strictOptions, type EntriesOf } from '../wire/check-options.ts';
+import { withRefusals } from '../wire/refusals.ts';
 import type { OpenService, ServiceHost } from './service-host.ts';
 import type { TestService, TestServiceOptions } from './service/test-service.ts';
 import { checkText, serviceEntries } from './virtual/options.ts';
@@ -25,8 +26,11 @@ const optionsSchema = strictOptions(serviceOptionEntries);
  * Rejects if the text or an option is invalid, or the port is taken.
  */
 export async function startService(text: string, options: TestServiceOptions = {}): Promise<TestService> {
-  checkText(text, 'startService');
-  return (await openService(text, checkOptions(optionsSchema, options, 'startService: options'))).service;
+  const { service } = await withRefusals(() => {
+    checkText(text, 'startService');
+    return openService(text, checkOptions(optionsSchema, options, 'startService: options'));
+  });
+  return { ...service, fault: (faults) => withRefusals(() => service.fault(faults)) };
 }
 
 /** @internal `startService`, for a test's fixture or the command line, which check the options themselves. */

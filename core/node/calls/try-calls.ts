@@ -1,4 +1,5 @@
 import { syncBuiltinESMExports } from 'node:module';
+import { withRefusals } from '../wire/refusals.ts';
 import type { CallsResult } from './result.ts';
 import { checkArguments, type CreateCaller, type TryCallsOptions } from './virtual/options.ts';
 import { realTimeoutPatches, savedClockPatches, savedSleepPatch } from './virtual/saved-clocks.ts';
@@ -22,11 +23,11 @@ let queue: Promise<unknown> = Promise.resolve();
  *
  * Rejects if the text or an option is invalid, or timers are faked. Code that can't be judged gives the status `unknown`.
  */
-export async function tryCalls(
-  text: string,
-  create: CreateCaller,
-  options: TryCallsOptions = {},
-): Promise<CallsResult> {
+export function tryCalls(text: string, create: CreateCaller, options: TryCallsOptions = {}): Promise<CallsResult> {
+  return withRefusals(() => judgeInTurn(text, create, options));
+}
+
+function judgeInTurn(text: string, create: CreateCaller, options: TryCallsOptions): Promise<CallsResult> {
   checkArguments(text, create, options);
   const runtime = otherRuntimes.find((name) => name.toLowerCase() in process.versions);
   if (runtime !== undefined)

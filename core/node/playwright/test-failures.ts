@@ -2,7 +2,7 @@
  * Decides whether the end of a run fails its test. A broken or untested run does, with two exceptions: what the test has
  * read in a verdict is its own to judge, and a rule that many tests share doesn't fail those that are about something else.
  */
-import { holdsUnless, wordsOf, type Gap } from '../../text/verdict.ts';
+import { holdsUnless, wordsOf, type Gap, type Verdict } from '../../text/verdict.ts';
 import type { ServiceReview } from '../calls/service-host.ts';
 import type { TrialReview } from '../serve/trial/trial-verdict.ts';
 
@@ -66,6 +66,30 @@ export function serviceFailure(
   if (missing.every(isExcused)) return undefined;
   // Even if the text needs no request, the lack of one explains why a fault hit nothing.
   return wordsOfGaps(missing.filter((gap) => gap.code === 'no-request' || !isExcused(gap)));
+}
+
+/** What `test.fail` needs to know of a run. */
+export interface RunSummary {
+  isBroken: boolean;
+  /** What the run left untested, if that could explain why an assertion failed. */
+  untested: string | undefined;
+}
+
+/**
+ * An assertion that fails early leaves things untested, and is still the test's own failure. That doesn't hold if a fault has
+ * missed, or if the assertion could be about a verdict of “not tested”.
+ *
+ * @param seenStatus of the last verdict that the test has read.
+ * @param failure why the run would fail a test that has read no verdict.
+ */
+export function runSummary(
+  status: Verdict['status'],
+  seenStatus: Verdict['status'] | undefined,
+  gaps: readonly Gap[],
+  failure: string | undefined,
+): RunSummary {
+  const isSuspect = seenStatus === 'unknown' || gaps.some(({ code }) => code.startsWith('fault-'));
+  return { isBroken: status === 'broken', untested: isSuspect ? failure : undefined };
 }
 
 /** A verdict that showed a gap once doesn't excuse a second one with the same words, as from a fault that is made again. */

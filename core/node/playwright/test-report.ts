@@ -156,7 +156,7 @@ function failureOf({ status, errors: [error] }: TestInfo): string {
   return `The test failed: ${line.length > longestFailure ? `${line.slice(0, longestFailure)}…` : line.replace(/[^.?!]$/, '$&.')}`;
 }
 
-function fail(why: string, story: string): never {
+export function fail(why: string, story: string): never {
   const error = new Error(withVisibleControls(`${wrapped(why)}\n\n${story}`.trimEnd()));
   // With a stack, the report would quote this file above the picture.
   error.stack = String(error);

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { zooConfig } from './zoo-config.ts';
 
 test('every server gets a port after those of the control and the service', () => {
@@ -17,4 +17,26 @@ test.each([
   [{ check: 'POST /charges' }, 'is not a claim'],
 ])('%o is refused', (options, why) => {
   expect(() => zooConfig(options as never)).toThrow(why);
+});
+
+test.each([
+  [{}, {}],
+  [{ ALL_PROXY: 'proxy:3128' }, { no_proxy: '127.0.0.1', NO_PROXY: '127.0.0.1' }],
+  [
+    { http_proxy: 'proxy:3128', NO_PROXY: '.corp' },
+    { no_proxy: '.corp,127.0.0.1', NO_PROXY: '.corp,127.0.0.1' },
+  ],
+  [
+    { npm_config_proxy: 'proxy:3128', no_proxy: '*', npm_config_no_proxy: '.corp' },
+    { no_proxy: '*', NO_PROXY: '*', npm_config_no_proxy: '.corp,127.0.0.1' },
+  ],
+])('with %o, only 127.0.0.1 is newly exempt from the proxy', (given, exempt) => {
+  const proxyVariables = () => Object.entries(process.env).filter(([name]) => /_proxy$/i.test(name));
+  for (const name of ['no_proxy', 'NO_PROXY', ...proxyVariables().map(([name]) => name)]) vi.stubEnv(name, undefined);
+  for (const [name, value] of Object.entries(given)) vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  // Each worker loads the configuration again.
+  zooConfig();
+  zooConfig();
+  expect(Object.fromEntries(proxyVariables())).toEqual({ ...given, ...exempt });
 });

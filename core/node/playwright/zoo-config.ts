@@ -6,8 +6,10 @@ import { temporaryFolder } from '../recording/temporary-folder.ts';
 import { checksOf, ensembleEntries, wholeNumber, type TestEnsembleOptions } from '../serve/ensemble-options.ts';
 import { readClaim } from '../serve/trial/claim.ts';
 import { testSettings } from '../serve/trial/trial.ts';
+import type { ConfiguredServer } from '../serve/turns/take-turn.ts';
 import { checkOptions, strictOptions, type EntriesOf } from '../wire/check-options.ts';
 import { loopbackAddress } from '../wire/loopback-http.ts';
+import { bypassProxyOnLoopback } from './bypass-proxy.ts';
 import { ownCommand } from './own-command.ts';
 
 export interface ZooConfigOptions extends Pick<TestEnsembleOptions, 'check' | 'servers' | 'tickTimeMs'> {
@@ -54,7 +56,8 @@ function startRecording(): void {
 }
 
 /**
- * The parts of a Playwright configuration for an ensemble that all tests share. It also sets `ZOOTROPE_RECORD`.
+ * The parts of a Playwright configuration for an ensemble that all tests share. It also sets `ZOOTROPE_RECORD`, and adds
+ * 127.0.0.1 to `NO_PROXY` if a proxy is set.
  *
  * @throws if an option or a check is invalid.
  */
@@ -64,9 +67,11 @@ export function zooConfig(options: ZooConfigOptions = {}): ZooConfig {
   const check = checksOf(options);
   for (const text of check) readClaim(text, true);
   startRecording();
+  bypassProxyOnLoopback();
   const zooServer = `http://${loopbackAddress}:${port}`;
   const servicePort = port + 1;
   const serverPort = port + 2;
+  const internal = { _zooConfigured: { zooServer, servers, tickTimeMs, port: serverPort } satisfies ConfiguredServer };
   return {
     webServer: {
       command: `${ownCommand()} serve --control ${port} --port ${serverPort} --servers ${servers} --tick-time ${tickTimeMs}`,
@@ -75,6 +80,7 @@ export function zooConfig(options: ZooConfigOptions = {}): ZooConfig {
     use: {
       zooServer,
       zooOptions: { check },
+      ...internal,
       ...(service !== undefined && { zooServiceOptions: { text: service, port: servicePort } }),
     },
     connectString: Array.from({ length: servers }, (_, at) => `${loopbackAddress}:${serverPort + at}`).join(','),

@@ -31,6 +31,7 @@ export interface Cluster {
 
 export interface Serving extends Cluster {
   ensemble: WallClockEnsemble;
+  tickTimeMs: number;
 }
 
 export interface ServeObserver extends NetworkObserver {
@@ -70,7 +71,7 @@ export async function serve(
     }
   }
   const addresses = ports.map((port) => ({ host, port: port.port }));
-  return { connectString: addresses.map(hostPort).join(','), servers: addresses, ensemble, network, stop };
+  return { connectString: addresses.map(hostPort).join(','), servers: addresses, tickTimeMs, ensemble, network, stop };
 }
 
 /** Wraps the ensemble so that clients reach it through the network. */

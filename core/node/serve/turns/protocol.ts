@@ -18,6 +18,16 @@ import type { TrialReview } from '../trial/trial-verdict.ts';
 
 export const turnsPath = '/turns';
 export const versionHeader = 'zootrope-version';
+/** The server's `SharedSettings`, as JSON. */
+export const settingsHeader = 'zootrope-settings';
+
+/** The options of `zooConfig` that a server gets when it starts. Each test brings its own checks and service. */
+export interface SharedSettings {
+  servers: number;
+  tickTimeMs: number;
+  /** That of the first server. */
+  port: number;
+}
 
 export interface TurnGrant {
   id: string;

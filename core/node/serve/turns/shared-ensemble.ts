@@ -8,7 +8,7 @@ import { checkEnsembleOptions, checksOf } from '../ensemble-options.ts';
 import { ensembleOf, type OpenEnsemble } from '../start-ensemble.ts';
 import type { TestFault } from '../trial/outcome.ts';
 import type { Trial } from '../trial/trial.ts';
-import { versionHeader, type TurnCalls, type TurnGrant } from './protocol.ts';
+import { settingsHeader, versionHeader, type SharedSettings, type TurnCalls, type TurnGrant } from './protocol.ts';
 import { expireWhenGone, planRecovery } from './recovery.ts';
 
 export interface SharedEnsemble {
@@ -26,6 +26,8 @@ export function sharedEnsemble(first: Trial, refusal?: string): SharedEnsemble {
   let line: Promise<unknown> = Promise.resolve();
   let current: { id: string; calls: TurnCalls } | undefined;
   let missing: string[] = [];
+  const { servers, tickTimeMs } = first;
+  const settings: SharedSettings = { servers: servers.length, tickTimeMs, port: servers[0]!.port };
   const restart = (checks: readonly string[] = []): Trial => (trial = trial.restart(checks));
 
   async function runTurn(response: ServerResponse): Promise<void> {
@@ -46,7 +48,7 @@ export function sharedEnsemble(first: Trial, refusal?: string): SharedEnsemble {
   return {
     trial: () => trial,
     async lend(response) {
-      response.setHeader(versionHeader, version());
+      response.setHeader(versionHeader, version()).setHeader(settingsHeader, JSON.stringify(settings));
       if (refusal !== undefined) throw new UsageError(refusal);
       response.flushHeaders();
       const turn = line.then(() => runTurn(response));

@@ -3,17 +3,30 @@ import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
+import { formatList } from '../../../text/sentence.ts';
 import { formatValue } from '../../wire/argument-error.ts';
 import { loopbackAddress } from '../../wire/loopback-http.ts';
 import { ask } from '../../wire/socket.ts';
 import { version } from '../../wire/version.ts';
 import { checksOf, type TestEnsembleOptions } from '../ensemble-options.ts';
 import type { OpenEnsemble, TestEnsemble } from '../start-ensemble.ts';
-import { turnsPath, versionHeader, type TurnCalls, type TurnGrant } from './protocol.ts';
+import {
+  settingsHeader,
+  turnsPath,
+  versionHeader,
+  type SharedSettings,
+  type TurnCalls,
+  type TurnGrant,
+} from './protocol.ts';
 
 export interface TestTurn extends Pick<TurnGrant, 'missing'> {
   open(options: TestEnsembleOptions): Promise<OpenEnsemble>;
   end(hasPassed: boolean): Promise<void>;
+}
+
+/** What `zooConfig` would start at an address. Playwright's `reuseExistingServer` takes whatever answers there instead. */
+export interface ConfiguredServer extends SharedSettings {
+  zooServer: string;
 }
 
 type Call = <Name extends keyof TurnCalls>(
@@ -30,9 +43,11 @@ const serveFlags: Record<Exclude<keyof TestEnsembleOptions, 'check' | 'upstream'
 };
 
 /** Waits for as long as other tests have the ensemble. @param address the option `zooServer`. */
-export async function takeTurn(address: unknown): Promise<TestTurn> {
+export async function takeTurn(address: unknown, configured?: ConfiguredServer): Promise<TestTurn> {
   const server = readAddress(address);
   const held = await joinLine(server);
+  // A test may have chosen another server than that of the configuration.
+  if (configured && configured.zooServer === address) checkSettings(held, configured);
   const stopped = (): never => {
     throw new Error(`"zootrope serve" at ${server.origin} has stopped answering; it must run until the last test ends`);
   };
@@ -121,6 +136,21 @@ async function joinLine(server: URL): Promise<IncomingMessage> {
     theirs === undefined
       ? notControlPort(server)
       : `zooServer ${server.origin} runs Zootrope ${String(theirs)}, but the tests use ${version()}; restart it from this project`,
+  );
+}
+
+/** @throws if the server was started with other options, after leaving its line. */
+function checkSettings(held: IncomingMessage, configured: ConfiguredServer): void {
+  const running = JSON.parse(String(held.headers[settingsHeader] ?? '{}')) as Partial<SharedSettings>;
+  const differences = (['servers', 'tickTimeMs', 'port'] as const).flatMap((name) => {
+    const label = name === 'port' ? 'its first server on port' : `${name}:`;
+    const has = `${label} ${running[name] ?? 'unknown'} instead of ${configured[name]}`;
+    return running[name] === configured[name] ? [] : has;
+  });
+  if (differences.length === 0) return;
+  held.destroy();
+  throw new Error(
+    `the server at ${configured.zooServer} doesn’t match zooConfig, since it has ${formatList(differences)}; stop that server so that Playwright starts a new one, or give zooConfig another port`,
   );
 }
 
