@@ -272,9 +272,11 @@ test.describe('on a phone', () => {
       await expect(verdict(page)).toBeInViewport({ ratio: 1 });
       // With a keyboard on the screen there is little room, and the line that is written isn’t behind the verdict.
       await page.setViewportSize({ width: 360, height: 440 });
-      await write(page, '\nexpect bo holds the lock');
       const last = page.locator('.cm-line').last();
       const isAbove = async () => (await last.boundingBox())!.y + 30 < (await verdict(page).boundingBox())!.y;
+      await write(page, '');
+      await expect.poll(isAbove).toBe(true);
+      await write(page, '\nexpect bo holds the lock');
       await expect.poll(isAbove).toBe(true);
       await expect(verdict(page)).toBeInViewport({ ratio: 1 });
     },

@@ -220,6 +220,10 @@
     requestAnimationFrame(keepLineInView);
   }
 
+  function followCaret({ key }: KeyboardEvent): void {
+    if (/^(Arrow|End|PageDown)/.test(key)) keepLineInView();
+  }
+
   /** The verdict covers the lower end of a small window: the line at the caret is scrolled to above it. */
   function keepLineInView(): void {
     const caret = view?.hasFocus && view.coordsAtPos(view.state.selection.main.head);
@@ -249,7 +253,7 @@
 </script>
 
 <svelte:head><title>{title ?? 'Your own run'} · Zootrope</title></svelte:head>
-<svelte:window onkeydown={pressKey} onpagehide={writeAddress} onpopstate={readAddress} />
+<svelte:window onkeydown={pressKey} onkeyup={followCaret} onpagehide={writeAddress} onpopstate={readAddress} />
 
 <div class="write" bind:this={page}>
   <div class="top">
