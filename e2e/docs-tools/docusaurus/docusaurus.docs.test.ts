@@ -8,8 +8,8 @@ import { expectSteppable, figureOf, testSite, type Placement } from '../test-sit
 const on = (page: string, ...captions: string[]) => captions.map((caption) => ({ caption, page }));
 const design = designFile('docs', '/docs/files/');
 const builtPage = 'build/docs/files/index.html';
-/** The development server renders in the browser, so a figure's markup is in its page's script. */
-const devScript = '/content---docs-files.js';
+/** The development server renders in the browser, so a figure's markup is in its page's script, whose name hashes the page's path. */
+const devScript = '/content---docs-files-854-bb8.js';
 
 const placements: Placement[] = [
   design,
