@@ -161,15 +161,16 @@ test.describe('on a touch phone', () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
   test('a tap places the caret and chooses a completion, in type that needs no zoom', async ({ page }) => {
-    await page.goto(`write-design.html${await designFragment("const db = store('DB');\n")}`);
+    const start = "const a = participant('A');\nat(0, a, () => note('Up'));\n";
+    await page.goto(`write-design.html${await designFragment(start)}`);
     await loadEditor(design(page));
     await expect(design(page)).toHaveCSS('font-size', '16px');
-    await page.locator('[data-line="2"]').tap();
-    await page.keyboard.type('at(0, () => fault.');
+    await page.locator('[data-line="3"]').tap();
+    await page.keyboard.type('at(9, () => fault.');
     await expect(completion(page, /^kill/)).toBeInViewport({ ratio: 0.99 });
     await completion(page, /^kill/).tap();
-    await page.keyboard.type('(db));');
-    expect(await textOf(design(page))).toBe("const db = store('DB');\nat(0, () => fault.kill(db));");
+    await page.keyboard.type('(a));');
+    expect(await textOf(design(page))).toBe(`${start}at(9, () => fault.kill(a));`);
     await expect(page.locator('[aria-label=Verdict][aria-busy=false]')).toContainText('It runs');
     expect(await violations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
