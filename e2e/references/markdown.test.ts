@@ -26,7 +26,7 @@ test('a page built with markdown-it has the figure, its verdict and its words, a
   expect(html).toContain(
     '<title>&#123;&#123; old &#125;&#125; &amp; &lt;img src=x onerror=&quot;alert(1)&quot;&gt;</title>',
   );
-  expect(html).toContain('>Ana writes the report over Bo’s, at 22 s.</figcaption>');
+  expect(html).toContain('. Ana writes the report over Bo’s, at 22 s.</figcaption>');
   expect(html).toMatch(/>In words<\/summary> <pre [^>]*># &#123;&#123; old .*&#10;expect a late write<\/pre>/);
   expect(html).toContain('<pre><code class="language-js">let a;');
   expect(html).not.toMatch(
@@ -39,7 +39,7 @@ test('remark gives the same figure, as elements', () => {
   remark({ seeds: 2 })(tree, {});
   const html = toHtml(toHast(tree));
   expect(html).toContain('<title>{{ old }} &#x26; &#x3C;img src=x onerror="alert(1)"></title>');
-  expect(html).toContain('>Ana writes the report over Bo’s, at 22 s.</figcaption>');
+  expect(html).toContain('. Ana writes the report over Bo’s, at 22 s.</figcaption>');
   const same = md.render(fence(text)).replaceAll('/>', '>');
   expect(same.match(/<(rect|path|text) [^>]*/g)).toEqual(html.match(/<(rect|path|text) [^>]*/g));
 });
