@@ -56,6 +56,8 @@
   /** These are listed under the text, because only one row of small type fits between two lines. */
   const errors = $derived(finished.filter((each) => each !== inStatus && each.suggestion === undefined));
 
+  // Until CodeMirror has measured its lines, their heights are guesses, and a note would jump.
+  $effect(() => view?.requestMeasure({ read: (measured) => measured, write: (view) => (layout = { view }) }));
   $effect(() => view && sentences!.showMistakes(view, mistakes, onput));
   $effect(() => {
     if (!view || steps.length === 0) return;
@@ -94,7 +96,7 @@
     // Svelte's effects cause updates too, and must not come to depend on what is read here.
     untrack(() => {
       caretLine = state.doc.lineAt(state.selection.main.head).number;
-      if (geometryChanged || viewportChanged || !layout) layout = { view };
+      if (layout && (geometryChanged || viewportChanged)) layout = { view };
       if (focusChanged && !view.hasFocus) finish();
     });
   }
