@@ -12,6 +12,8 @@ const mkdocs = `"${found.found}"`;
 const chromium = needs(findHeadlessChromium());
 
 const click = (text: string) => (page: Page) => page.getByText(text, { exact: true }).click();
+/** Its mark pulses, so Playwright would wait for ever for it to stand still. */
+const openAnnotation = (page: Page) => page.locator('.md-annotation__index').click({ force: true });
 const on = (page: string, ...placements: (string | Omit<Placement, 'page'>)[]): Placement[] =>
   placements.map((placement) => ({ page, ...(typeof placement === 'string' ? { caption: placement } : placement) }));
 
@@ -50,8 +52,6 @@ describe('Material for MkDocs', needs(found), () => {
       'In a grid of cards',
       'In a grid',
       'In HTML',
-      // Its mark pulses, so Playwright would wait for ever for it to stand still.
-      { caption: 'In an annotation', reveal: (page) => page.locator('.md-annotation__index').click({ force: true }) },
     ),
     ...on(
       '/lists/',
@@ -75,6 +75,25 @@ describe('Material for MkDocs', needs(found), () => {
   ];
   const build = `${mkdocs} build --strict`;
   const site = testSite({ folder: import.meta.dirname, build, output: 'site', sample: 2, placements });
+
+  test('`check` finds as many fences as the hook draws', async () => {
+    const { status, output } = await site.project.run('zootrope check --seeds 1 docs');
+    expect(status, output).toBe(0);
+    // The one more is in an annotation.
+    expect(output.match(/✓/g), output).toHaveLength(placements.length + 1);
+  });
+
+  // Limitation: Material closes an annotation once the figure's buttons have the focus, so this placement isn't stepped.
+  test('a fence in an annotation is drawn and checked', chromium, async () => {
+    const page = await site.open('/blocks/');
+    await openAnnotation(page);
+    await expect.poll(() => figureOf(page, 'In an annotation').locator('svg:visible').count()).toBe(1);
+    const lines = site.project.read('docs/blocks.md').split('\n');
+    const at = lines.findLastIndex((line) => line.includes('expect a late write'));
+    const files = { 'docs/blocks.md': lines.with(at, '    expect no late write').join('\n') };
+    const built = await site.project.withFiles(files, () => site.project.run(build));
+    expect(built).toEqual({ status: 1, output: expect.stringContaining(`docs/blocks.md:${at + 1}: ✗`) });
+  });
 
   test('code samples stay code', chromium, async () => {
     expect(await (await site.open('/names/')).locator('pre > code').allTextContents()).toEqual([
