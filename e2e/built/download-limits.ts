@@ -5,9 +5,9 @@
 export const downloadLimits = {
   /**
    * Every install fetches it, also in users' CI. The manual is about 1.5 MB of it: as Markdown, as pages, and as a search index.
-   * The lessons' prebuilt runs and their stills are about 1.2 MB.
+   * The lessons' prebuilt runs and their stills are about 0.5 MB.
    */
-  tarball: 10_500_000,
+  tarball: 10_000_000,
   /** The element and one lesson, which should cost somebody's docs no more than a screenshot. */
   firstFigure: 30_000,
   /** The same with a stepper and a fence's drawing: a machine, or a lesson with `view="timeline"`. */

@@ -5,6 +5,7 @@ import { sets } from '../../lessons/extras/playground/sets.ts';
 import { lessons } from '../../lessons/index.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import { glossary, type GlossaryTerm, type TermId } from '../../lessons/kit/story/glossary.ts';
+import { isMeaningful, wordsIn } from '../search/words.ts';
 import { designEntries } from './design-entries.ts';
 import { guideEntries, searchedPages } from './manual/manual-search.ts';
 import { pages } from './pages.ts';
@@ -66,13 +67,16 @@ function storyEntry(root: string, { story, chapter }: PathStep): SearchEntry {
   const entry = { title, question, href: `./${id}.html`, thumbnail: id, keywords, area: areaOf(id, chapter.id) };
   if (isLesson(story)) {
     const subjects = `${story.topic}, ${synonymsFor(id)}`;
-    return { ...entry, kind: 'lesson', place: chapter.name, subjects, text: lessonText(root, story) };
+    return { ...entry, kind: 'lesson', place: chapter.name, subjects, text: sortedWords(lessonText(root, story)) };
   }
   const text = primerText(root, story);
   const headings = text.match(/(?<=^## ).*/gm) ?? [];
   const subjects = ['primer, introduction, basics, tutorial, explained', ...headings].join('\n');
-  return { ...entry, kind: 'primer', place: 'Primer', subjects, text };
+  return { ...entry, kind: 'primer', place: 'Primer', subjects, text: sortedWords(text) };
 }
+
+/** The search only counts a text's words, and sorted words compress to about half the size. */
+const sortedWords = (text: string): string => wordsIn(text).filter(isMeaningful).sort().join(' ');
 
 const chaptersAboutCalls = new Set(['retries', 'breakers']);
 /** Stories of other chapters whose symptoms an HTTP client sees too. */

@@ -12,7 +12,7 @@ import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { restingAt } from '../../../lessons/kit/source/finished/still.ts';
 import { type Take, takeOf } from '../../../lessons/kit/source/finished/take.ts';
 import type { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
-import { type Markup, markup, type responsiveSvg, trusted } from '../../html.ts';
+import { type Markup, markup, trusted } from '../../html.ts';
 import { fitStage } from '../../player/fit-stage.ts';
 import { stripOf } from '../../player/open-run.ts';
 import type { StripFrame } from '../../player/strip-frame.ts';
@@ -22,61 +22,51 @@ import { posterSizes } from '../stage-poster.ts';
 import type { StillRun } from './blocks.ts';
 import { withRelativeMoves } from './relative-moves.ts';
 
-const timelineSizes = { wide: { width: 720, height: 150 }, small: { width: 336, height: 115 } };
+const timelineSize = { width: 720, height: 150 };
 
-/**
- * @param place puts a picture into the page, in each of its sizes.
- * @returns the stage as the lesson's page shows it at rest, and the captions that stand under its boxes.
- */
-export function stillHtml(
-  lesson: Lesson,
-  { script, pick, hasTimeline }: StillRun,
-  place: typeof responsiveSvg,
-): Markup {
+/** Puts a picture into the page. @param svg its shapes. */
+export type PlaceStill = (size: { width: number; height: number }, label: string, svg: string) => Markup;
+
+/** @returns the stage as the lesson's page shows it at rest, and the captions that stand under its boxes. */
+export function stillHtml(lesson: Lesson, { script, pick, hasTimeline }: StillRun, place: PlaceStill): Markup {
   const take = takeOf(lesson, script, pick, simulatorFor(lesson));
   const { position, captions: latest } = restingAt(take, take.until);
-  const { drawings, plan } = stageHtml(take.stage, position, place);
+  const { drawing, plan } = stageHtml(take.stage, position, place);
   const leftOf = (box: string): number => plan.frames.get(box)?.x ?? 0;
   const captions = latest
     .sort((a, b) => leftOf(a.box) - leftOf(b.box))
     .map(({ mark, html }) => markup`<li data-mark="${mark}">${trusted(html)}</li>`);
-  return markup`${drawings}${captions.length > 0 && markup`<ul class="captions">${captions}</ul>`}
+  return markup`${drawing}${captions.length > 0 && markup`<ul class="captions">${captions}</ul>`}
     ${hasTimeline && timelineHtml(take, place)}`;
 }
 
 function stageHtml(
   stage: Stage,
   position: StagePosition | LivePosition,
-  place: typeof responsiveSvg,
-): { drawings: Markup[]; plan: StagePlan } {
+  place: PlaceStill,
+): { drawing: Markup; plan: StagePlan } {
   const painter = painterOf(stage);
-  const plans = {
-    wide: fitStage(stage, posterSizes.wide, { painter }).plan,
-    small: fitStage(stage, posterSizes.small, { painter }).plan,
-  };
+  const { plan } = fitStage(stage, posterSizes.wide, { painter });
   const description = describeStage(stage, momentOf(stage, position).now, painter).join(' ');
-  const drawings = place(plans, description, (plan) =>
-    withRelativeMoves(shapesSvg(pictureOf(stage, plan, position).shapes)),
-  );
-  return { drawings, plan: plans.wide };
+  const svg = withRelativeMoves(shapesSvg(pictureOf(stage, plan, position).shapes));
+  return { drawing: place(plan, description, svg), plan };
 }
 
-function timelineHtml({ figure, until }: Take, place: typeof responsiveSvg): Markup[] {
+function timelineHtml({ figure, until }: Take, place: PlaceStill): Markup {
   const strip = finishedStrip(figure);
   return stripHtml({ ...strip, seenMs: strip.period.toMs, restMs: until.atMs }, until.atMs, place);
 }
 
-function stripHtml(strip: StripFrame['strip'], nowMs: number, place: typeof responsiveSvg): Markup[] {
-  return place(timelineSizes, 'The run’s timeline', (size) => {
-    const plan = planStrip(strip, size);
-    const rows = stripShapes(plan);
-    return withRelativeMoves(shapesSvg([...rows, ...cursorShapes(plan, nowMs, rows)]));
-  });
+function stripHtml(strip: StripFrame['strip'], nowMs: number, place: PlaceStill): Markup {
+  const plan = planStrip(strip, timelineSize);
+  const rows = stripShapes(plan);
+  const svg = withRelativeMoves(shapesSvg([...rows, ...cursorShapes(plan, nowMs, rows)]));
+  return place(timelineSize, 'The run’s timeline', svg);
 }
 
 /** @returns a primer's stage and timeline at the play's cursor. */
-export function playStillHtml(play: BeatPlay, place: typeof responsiveSvg): Markup {
+export function playStillHtml(play: BeatPlay, place: PlaceStill): Markup {
   const { stage, nowMs } = play;
-  const { drawings } = stageHtml(stage, { atMs: nowMs, isStill: true }, place);
-  return markup`${drawings}${stripHtml(stripOf(play).strip, nowMs, place)}`;
+  const { drawing } = stageHtml(stage, { atMs: nowMs, isStill: true }, place);
+  return markup`${drawing}${stripHtml(stripOf(play).strip, nowMs, place)}`;
 }

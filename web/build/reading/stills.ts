@@ -5,12 +5,12 @@ import { isLesson, type Lesson } from '../../../lessons/kit/lesson.ts';
 import type { PosterBeat } from '../../../lessons/kit/source/open/poster-beat.ts';
 import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
 import type { Beat, Story } from '../../../lessons/kit/story/story.ts';
-import { markup, type responsiveSvg } from '../../html.ts';
+import { markup } from '../../html.ts';
 import { cached } from '../generator/cache.ts';
 import { shownPlay } from '../primers.ts';
 import { articleHtml } from './article.ts';
 import { beatBlocks } from './outline.ts';
-import { playStillHtml, stillHtml } from './still.ts';
+import { type PlaceStill, playStillHtml, stillHtml } from './still.ts';
 
 type PageStory = Story<Beat | PosterBeat>;
 
@@ -20,22 +20,15 @@ export const stillsFile = ({ id }: Lesson | Primer): string => `${id}-stills.svg
 function retell(source: Lesson | Primer, story: PageStory): { beats: Record<string, string>; pictures: string[] } {
   return cached(['stills', source.id, story.beats], isLesson(source) ? source.id : undefined, () => {
     const idOf = new Map<string, string>();
-    const place: typeof responsiveSvg = (sizes, label, draw) => {
-      const [wide, small] = [sizes['wide']!, sizes['small']!].map((size) => {
-        // Strokes and labels at the edge reach a little beyond a picture's own size.
-        const [width, height] = [Math.ceil(size.width) + 8, Math.ceil(size.height) + 8];
-        const picture = `viewBox="-4 -4 ${width} ${height}">${draw(size)}`;
-        // Beats that show the same picture share it.
-        const id = idOf.get(picture) ?? `still-${idOf.size}`;
-        idOf.set(picture, id);
-        return { url: `./${stillsFile(source)}#${id}`, size: markup`width="${width}" height="${height}"` };
-      });
-      return [
-        markup`<picture>
-          <source media="screen and (max-width: 600px)" srcset="${small!.url}" ${small!.size}>
-          <img loading="lazy" src="${wide!.url}" ${wide!.size} alt="${label}">
-        </picture>`,
-      ];
+    const place: PlaceStill = (size, label, svg) => {
+      // Strokes and labels at the edge reach a little beyond a picture's own size.
+      const [width, height] = [Math.ceil(size.width) + 8, Math.ceil(size.height) + 8];
+      const picture = `viewBox="-4 -4 ${width} ${height}">${svg}`;
+      // Beats that show the same picture share it.
+      const id = idOf.get(picture) ?? `still-${idOf.size}`;
+      idOf.set(picture, id);
+      const url = `./${stillsFile(source)}#${id}`;
+      return markup`<picture><img loading="lazy" src="${url}" width="${width}" height="${height}" alt="${label}"></picture>`;
     };
     const beats = story.beats.map((beat) => {
       const html = articleHtml(beatBlocks(source, beat), ({ run }) =>
