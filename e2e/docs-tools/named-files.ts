@@ -46,7 +46,9 @@ export function testCache(site: Site, { build, folder, builtPage }: CachedSite):
     await expectBuilt('data-pagefind-ignore');
     const { output } = await project.run('grep -rl data-pagefind-ignore node_modules/zootrope/dist/core');
     const scripts = output.trim().split('\n');
-    const upgraded = scripts.map((file) => [file, project.read(file).replace('data-pagefind-ignore', 'data-upgraded')]);
+    const upgraded = scripts.map(
+      (file) => [file, project.read(file).replace('data-pagefind-ignore', 'data-upgraded')] as const,
+    );
     await project.withFiles(Object.fromEntries(upgraded), () => expectBuilt('data-upgraded'));
   });
 }
@@ -63,7 +65,9 @@ export function testDevServer(site: Site, folder: string, start: string, path: s
     const { port } = probe.address() as AddressInfo;
     await once(probe.close(), 'close');
     const server = project.start(`${start} --host 127.0.0.1 --port ${port}`);
-    onTestFinished(async () => void (await server.stop()));
+    onTestFinished(async () => {
+      await server.stop();
+    });
     const served = async () => (await fetch(`http://127.0.0.1:${port}${path}`)).text();
     const expectServed = (words: RegExp) =>
       expect

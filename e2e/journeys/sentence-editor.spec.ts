@@ -147,7 +147,10 @@ test('the texts that earlier releases linked to and stored open whole', async ({
   const file = readFileSync(new URL('../fixtures/kept/e1badc11/pages.json', import.meta.url), 'utf8');
   const pages = JSON.parse(file) as { link?: string; storage?: Record<string, string> }[];
   const kept = pages.filter(({ link }) => link?.startsWith('write.html'));
-  const windows: (typeof pages)[number] = { link: 'write.html', storage: { 'zootrope:written': late.replaceAll('\n', '\r\n') } };
+  const windows: (typeof pages)[number] = {
+    link: 'write.html',
+    storage: { 'zootrope:written': late.replaceAll('\n', '\r\n') },
+  };
   expect(kept).toHaveLength(3);
   // Every release up to 0.8.0 stored its text under this key.
   for (const { link = '', storage = {} } of [...kept, windows]) {

@@ -10,7 +10,7 @@ interface TypesFile {
   types: Map<string, ESTree.TSType | ESTree.TSInterfaceBody>;
 }
 
-type Signature = Pick<ESTree.TSMethodSignature, 'params' | 'returnType'>;
+type Signature = Pick<ESTree.Function, 'params' | 'returnType'>;
 
 export function designWordTargets(root: string): Targets {
   return { 'zootrope:design-words': { kind: 'module', make: () => dataModule(designWords(root), 'words') } };

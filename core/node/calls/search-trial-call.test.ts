@@ -32,7 +32,10 @@ const ignoring4xx: Send = (url, failed) =>
   get(url)
     .then(ok)
     .then(read)
-    .catch((error: Error) => (error.message.startsWith('status 4') ? Promise.reject(error) : failed(error)));
+    .catch((error: unknown) => {
+      if ((error as Error).message.startsWith('status 4')) throw error;
+      return failed(error as Error);
+    });
 
 test.each([
   ['loses its reply', withoutTimeout, outage, /^\d+ ms: drop the next message from api to web$/, undefined],

@@ -53,7 +53,7 @@ export async function searchTrialCall(calm: PlayedText, runWith: RunWith, varies
     if (isStuck === undefined) found.unjudged++;
     else if (!isStuck) found.recovered++;
     else {
-      const isBroken = verdictOfCalls(played!, { isInSearch: true }).status === 'broken';
+      const isBroken = verdictOfCalls(played, { isInSearch: true }).status === 'broken';
       if (isBroken) return { ...found, stuck: { ...probe, isBroken } };
       found.stuck ??= { ...probe, isBroken };
     }

@@ -1,4 +1,5 @@
 /** Keeps `test.fail` from accepting a test that failed without showing anything about the app. */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { stripVTControlCharacters } from 'node:util';
 import type { TestInfo } from 'playwright/test';
 import { refusals } from '../wire/refusals.ts';
@@ -17,7 +18,7 @@ export function expectedFailure(testInfo: TestInfo): ExpectedFailure {
   const runs: RunSummary[] = [];
   const refused: string[] = [];
   const onRefusal = (error: unknown): void => void refused.push(error instanceof Error ? error.message : String(error));
-  refusals.subscribe(onRefusal);
+  subscribe(refusals.name, onRefusal);
 
   function wrongReason(): string | undefined {
     const errors = testInfo.errors.slice(earlierErrors).map(({ message = '' }) => stripVTControlCharacters(message));
@@ -34,7 +35,7 @@ export function expectedFailure(testInfo: TestInfo): ExpectedFailure {
   return {
     addRun: (run) => void runs.push(run),
     end() {
-      refusals.unsubscribe(onRefusal);
+      unsubscribe(refusals.name, onRefusal);
       const reason = testInfo.expectedStatus === 'failed' && testInfo.status === 'failed' && wrongReason();
       if (!reason) return;
       testInfo.expectedStatus = 'passed';

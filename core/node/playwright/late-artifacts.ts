@@ -6,7 +6,7 @@ import type { BrowserContext, Page, PlaywrightWorkerOptions, TestInfo } from 'pl
 
 export interface LateArtifacts {
   /** Call it when the test's context has opened. */
-  watch(context: BrowserContext, video: PlaywrightWorkerOptions['video']): void;
+  watch(context: BrowserContext, video: PlaywrightWorkerOptions['video'] | undefined): void;
   /** Call it just before that context closes, if a verdict is still to come. */
   holdTrace(): void;
   /** Call it after the last verdict. If the test has failed, it attaches the videos that Playwright has passed over. */

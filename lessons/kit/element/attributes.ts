@@ -77,7 +77,7 @@ export function ownText(read: AttributeReader, content: string): string {
 export function isFenced(read: AttributeReader, text: string): boolean {
   // Only that code reads `two-holders/corrected`, and a time of day.
   const hasFenceForm = read('lesson')?.includes('/') || read('at')?.includes(':');
-  return Boolean(['view', 'machine', 'design'].some(read) || hasFenceForm || text.split('\n').some(isSetting));
+  return ['view', 'machine', 'design'].some(read) || hasFenceForm || text.split('\n').some(isSetting);
 }
 
 /** A typo such as `veiw: stage` counts, so that the fence can say what was meant. */

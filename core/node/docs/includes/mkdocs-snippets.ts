@@ -104,14 +104,18 @@ function readConfig(config: string, inheriting: readonly string[] = []): Snippet
       if (isScalar(key) && key.value === 'pymdownx.snippets') settings = value;
     },
   });
-  const parent = resolve(dirname(config), String(document.get('INHERIT') ?? basename(config)));
+  const pathAt = (key: string): string | undefined => {
+    const value = document.get(key);
+    return typeof value === 'string' ? value : undefined;
+  };
+  const parent = resolve(dirname(config), pathAt('INHERIT') ?? basename(config));
   if (settings === undefined && isFile(parent) && ![config, ...inheriting].includes(parent))
     return readConfig(parent, [...inheriting, config]);
   const listed = (name: string) => {
     const value = isMap(settings) ? settings.get(name, true) : undefined;
     return (isSeq(value) ? value.items : [value]).filter(isScalar);
   };
-  const docs = resolve(root, String(document.get('docs_dir') ?? 'docs'));
+  const docs = resolve(root, pathAt('docs_dir') ?? 'docs');
   const bases = listed('base_path').map(({ value, tag }) => {
     if (tag === '!relative' && !value) return pageFolder;
     return resolve(root, String(value).replace('$config_dir', '.').replace('$docs_dir', docs));

@@ -80,7 +80,7 @@ const regionMark = /^\s*(?:\/\/|\/\*|<!--|--|::|#(?:pragma)?)\s*#?(end ?)?region
 /** @returns the lines of all regions with this name, or undefined if there is none. */
 function regionOf(lines: readonly SourceLine[], name: string): SourceLine[] | undefined {
   const open: string[] = [];
-  let isFound = false;
+  const seen = new Set<string>();
   const inside = lines.filter(({ text }) => {
     const wasInside = open.includes(name);
     const [mark, end, own = ''] = regionMark.exec(text) ?? [];
@@ -88,10 +88,10 @@ function regionOf(lines: readonly SourceLine[], name: string): SourceLine[] | un
     if (!end) open.push(own);
     else if (own === '') open.pop();
     else if (open.includes(own)) open.length = open.lastIndexOf(own);
-    isFound ||= open.includes(name);
+    if (!end) seen.add(own);
     return wasInside && open.includes(name);
   });
-  return isFound ? inside : undefined;
+  return seen.has(name) ? inside : undefined;
 }
 
 /** Longer than any mark in the imported file. */
