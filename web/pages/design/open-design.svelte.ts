@@ -25,6 +25,7 @@ export class OpenDesign {
   counterexample: KeptCounterexample | undefined;
   #draft: EditorDraft | undefined;
   /** The designs that were open before, by their code. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- nothing is rendered from it
   readonly #left = new Map<string, { choice: DesignChoice; draft: EditorDraft | undefined }>();
 
   edit(code: string): void {
