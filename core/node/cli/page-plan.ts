@@ -42,7 +42,7 @@ interface PageFigures {
   flawed: FlawedFence[];
 }
 
-export function figuresIn(file: string, page: string): PageFigures {
+function figuresIn(file: string, page: string): PageFigures {
   const syntax = syntaxOf(file);
   const { elements, comments } = scanPage(page, syntax);
   if (syntax === 'html') return { figures: elements, flawed: [] };

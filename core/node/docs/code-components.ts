@@ -19,7 +19,7 @@ const value = `"[^"]*"|'[^']*'|${constant}|${braces}`;
 const attribute = new RegExp(String.raw`([\w-]+)\s*=\s*(${value})`, 'g');
 const component = String.raw`${opening.source}(?<attributes>(?:[^<>"'{]|${value})*)>(?:\s*(?<child>${constant})(?=\s*</))?`;
 
-export const hasCodeComponent = (page: string): boolean => opening.test(page);
+const hasCodeComponent = (page: string): boolean => opening.test(page);
 
 export function codeComponents(page: string, syntax: PageSyntax): CodeComponent[] {
   if (!hasCodeComponent(page)) return [];
