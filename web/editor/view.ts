@@ -74,14 +74,17 @@ export function createView(parent: HTMLElement, options: ViewOptions): EditorVie
       }),
     ],
   });
-  for (const text of texts.slice(1)) state = state.update(replacement(state, text)).state;
+  // A repeated text would be a step of the history in which Undo seems to do nothing.
+  for (const text of texts) if (!holds(state, text)) state = state.update(replacement(state, text)).state;
   return new EditorView({ state, parent });
 }
 
 /** Replaces the text as one step of the history, without taking the focus. */
 export function setText(view: EditorView, text: string): void {
-  if (!view.state.doc.eq(view.state.toText(text))) view.dispatch(replacement(view.state, text));
+  if (!holds(view.state, text)) view.dispatch(replacement(view.state, text));
 }
+
+const holds = (state: EditorState, text: string): boolean => state.doc.eq(state.toText(text));
 
 export function setAttributes(view: EditorView, values: Record<string, string>): void {
   view.dispatch({ effects: attributes.reconfigure(EditorView.contentAttributes.of(values)) });
