@@ -56,11 +56,6 @@
     <p>No results. Describe what you saw, such as “job ran twice”.</p>
   {/if}
 </div>
-{#if kind === 'run'}
-  {#await import('./TextRun.svelte') then { default: TextRun }}
-    <div class="found"><TextRun {text} onread={(isValid) => (hasMistake = !isValid)} /></div>
-  {/await}
-{/if}
 {#if found.length > 0}
   <ol class="found" aria-label="Found">
     {#each found as { title, question, place, href, thumbnail } (href)}
@@ -77,6 +72,11 @@
       </li>
     {/each}
   </ol>
+{/if}
+{#if kind === 'run'}
+  {#await import('./TextRun.svelte') then { default: TextRun }}
+    <div class="found"><TextRun {text} onread={(isValid) => (hasMistake = !isValid)} /></div>
+  {/await}
 {/if}
 {#if !fits && text.length > 1 && kind === 'words' && !isInManual()}
   <p class="offer">
