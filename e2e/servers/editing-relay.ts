@@ -17,8 +17,17 @@ export interface EditingRelay {
  */
 export type Edit = (frame: Buffer) => { pass: Buffer } | { refuse: Buffer };
 
-/** Stands between clients and a server that behaves differently from those at hand. @param server `host:port` */
-export async function editingRelay(server: string, edit: Edit): Promise<EditingRelay> {
+/**
+ * Stands between clients and a server that behaves differently from those at hand.
+ *
+ * @param server `host:port`
+ * @param onAnswer gets what the server says, without its length.
+ */
+export async function editingRelay(
+  server: string,
+  edit: Edit,
+  onAnswer?: (frame: Buffer) => void,
+): Promise<EditingRelay> {
   const [host, port] = server.split(':');
   const sockets = new Set<Socket>();
   const listener = createServer((client) => {
@@ -32,6 +41,7 @@ export async function editingRelay(server: string, edit: Edit): Promise<EditingR
       socket.on('error', end).on('close', () => sockets.delete(socket));
     }
     upstream.pipe(client);
+    if (onAnswer) readFrames(upstream, (frames) => frames.forEach((frame) => onAnswer(Buffer.from(frame))));
     client.on('end', () => upstream.end());
     readFrames(client, (frames) => {
       for (const frame of frames) {

@@ -49,13 +49,13 @@ async function startService(frozen: string): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** A client that reconnects presents its session's password in its greeting. */
+/** The server's answer to a greeting begins with 0, and has the session's password. */
 async function startRelay(passwords: Buffer[]): Promise<string> {
-  const relay = await editingRelay(zookeeper!, (frame) => {
-    const password = frame.subarray(28, 44);
-    if (frame.readInt32BE(0) === 0 && password.some((byte) => byte !== 0)) passwords.push(password);
-    return { pass: frame };
-  });
+  function keepPassword(answer: Buffer): void {
+    const password = answer.subarray(20, 36);
+    if (answer.readInt32BE(0) === 0 && password.some((byte) => byte !== 0)) passwords.push(password);
+  }
+  const relay = await editingRelay(zookeeper!, (pass) => ({ pass }), keepPassword);
   onTestFinished(relay.close);
   return relay.hostPort;
 }
@@ -104,7 +104,7 @@ test.for([
       .join('\n');
     for (const shown of [frozen, other, lock, /frozen/, /expire/]) expect(words).toMatch(shown);
 
-    expect(passwords).not.toEqual([]);
+    expect(passwords.length).toBeGreaterThanOrEqual(2);
     const planted = ['data', 'new-data', 'user:PLANTED-password'].map((secret) => Buffer.from(`PLANTED-${secret}`));
     const secrets = ['PLANTED', service, ...[...passwords, ...planted].flatMap(spellingsOf)];
     expect(secrets.filter((secret) => saved.includes(secret))).toEqual([]);
