@@ -13,7 +13,10 @@ export const theme = EditorView.theme({
   '.cm-lintRange-error': {
     paddingBottom: '0',
     backgroundImage: 'none',
-    textDecoration: 'underline wavy var(--violated) 1px',
+    textDecorationLine: 'underline',
+    textDecorationStyle: 'wavy',
+    textDecorationColor: 'var(--violated)',
+    textDecorationThickness: '1px',
     textDecorationSkipInk: 'none',
     textUnderlineOffset: '3px',
   },
