@@ -1,4 +1,4 @@
-/** The names that the built package declares, and their signatures. */
+/** The names that the built package declares. */
 import { join } from 'node:path';
 import ts from 'typescript';
 import manifest from '../../package.json' with { type: 'json' };
@@ -7,13 +7,20 @@ import { root } from './read-page.ts';
 export interface Api {
   /** Such as `zootrope/client`. */
   entry: string;
-  /** Its page in docs/reference, without `.md`. The folder of that name belongs to it. */
-  page: string;
+  /** The pages in docs/api that list its names. */
+  pages: string[];
   /** A default export has the name of its entry point. */
   names: Map<string, ts.Symbol>;
 }
 
-const plugins = ['./markdown-it', './remark', './satteri'];
+/** The entry points whose pages aren't named after them. */
+const pagesOf: Readonly<Record<string, string[]>> = {
+  './machines': ['machines', 'presets', 'bare-machines'],
+  './markdown-it': ['plugins'],
+  './remark': ['plugins'],
+  './satteri': ['plugins'],
+};
+
 const typed = Object.entries(manifest.exports).flatMap(([path, target]) =>
   typeof target === 'object' ? [{ path, file: join(root, target.types) }] : [],
 );
@@ -21,15 +28,15 @@ const program = ts.createProgram({
   rootNames: typed.map(({ file }) => file),
   options: { module: ts.ModuleKind.NodeNext, lib: ['lib.esnext.d.ts'], types: ['node'], strict: true },
 });
-const checker = program.getTypeChecker();
+export const checker = program.getTypeChecker();
 
 export const apis: Api[] = typed.map(({ path, file }) => {
   const entry = `zootrope${path.slice(1)}`;
   const names = symbolsOf(program.getSourceFile(file)!).map(
     (symbol) => [symbol.name === 'default' ? entry : symbol.name, resolved(symbol)] as const,
   );
-  const page = `docs/reference/${plugins.includes(path) ? 'plugins' : path.slice(2).replace('/', '-')}`;
-  return { entry, page, names: new Map(names) };
+  const pages = (pagesOf[path] ?? [path.slice(2).replace('/', '-')]).map((name) => `docs/api/${name}.md`);
+  return { entry, pages, names: new Map(names) };
 });
 
 /** A module's exports, or a script's globals, without those of Node that it only overloads. */
@@ -47,42 +54,44 @@ function resolved(symbol: ts.Symbol): ts.Symbol {
   return symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
 }
 
-export function isValue(symbol: ts.Symbol): boolean {
-  return (symbol.flags & ts.SymbolFlags.Value) !== 0;
-}
+/** Whether Zootrope declares this, and not a dependency or the standard library. */
+export const isOwn = (node: ts.Node): boolean => !node.getSourceFile().fileName.includes('/node_modules/');
 
-export function membersOf(symbol: ts.Symbol): ts.Symbol[] {
+export function typeOf(symbol: ts.Symbol): ts.Type {
   const isType = (symbol.flags & ts.SymbolFlags.Type) !== 0;
-  return checker.getPropertiesOfType(
-    isType ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol),
-  );
+  return isType ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol);
 }
 
-/** Also finds the types in a design's namespace. */
-export function symbolNamed(name: string, within: readonly Api[]): ts.Symbol | undefined {
+/** @returns the fields and methods that users can see. */
+export function membersOf(symbol: ts.Symbol): ts.Symbol[] {
+  return checker
+    .getPropertiesOfType(typeOf(symbol).getNonNullableType())
+    .filter(({ name, declarations }) => declarations?.some(isOwn) && !/^(#|_)/.test(name));
+}
+
+/** The types of the package's declaration files, because an export may mention a type that isn't exported itself. */
+const declaredTypes = program
+  .getSourceFiles()
+  .filter(isOwn)
+  .flatMap((source) => checker.getSymbolAtLocation(source) ?? [])
+  .concat(checker.resolveName('ZootropeDesign', undefined, ts.SymbolFlags.Namespace, false)!)
+  .flatMap((module) => checker.getExportsOfModule(module).map(resolved))
+  .filter(({ flags }) => flags & ts.SymbolFlags.Type);
+
+/**
+ * @param name an export, a type or one of their members, such as `ZooKeeper.create`.
+ * @param page the page that lists it. If several entry points have the name, that page's own wins.
+ */
+export function symbolNamed(name: string, page: string): ts.Symbol | undefined {
   const [first = '', member] = name.split('.');
-  const typeIn = (entry: string) =>
-    entry === 'zootrope/design' ? designTypes().find((type) => type.name === first) : undefined;
-  const owner = within.map(({ entry, names }) => names.get(first) ?? typeIn(entry)).find(Boolean);
-  return owner && member ? membersOf(owner).find((symbol) => symbol.name === member) : owner;
-}
-
-function designTypes(): ts.Symbol[] {
-  return checker.getExportsOfModule(checker.resolveName('ZootropeDesign', undefined, ts.SymbolFlags.Namespace, false)!);
-}
-
-export function signatureOf(symbol: ts.Symbol): string {
-  const declarations = (symbol.declarations ?? []).map((node) =>
-    ts.isVariableDeclaration(node) ? node.parent.parent : node,
+  const own = apis.filter(({ pages }) => pages.includes(page));
+  const isDesign = own.some(({ entry }) => entry === 'zootrope/design');
+  const types = declaredTypes.filter(
+    (type) =>
+      type.name === first && /zootrope-design/.test(type.declarations![0]!.getSourceFile().fileName) === isDesign,
   );
-  const text = declarations
-    .map((node) => node.getText().replace(/^(export )?(default )?(declare )?/, ''))
-    .join('\n')
-    .replace(/ZootropeDesign\.|import\([^)]*\)\.|^ *(#private;|\/\/ oxlint.*)\n/gm, '')
-    // The compiler indents by four, and the formatter leaves a `const` without a value as it is.
-    .replace(/^( {4})+/gm, (indent) => indent.slice(indent.length / 2));
-  const owner = declarations[0]?.parent;
-  if (!owner || !(symbol.flags & (ts.SymbolFlags.Method | ts.SymbolFlags.PropertyOrAccessor))) return text;
-  const ownerName = ts.getNameOfDeclaration(owner as ts.Declaration)?.getText();
-  return ownerName ? `interface ${ownerName} {\n${text}\n}` : text;
+  const exported = own.map(({ names }) => names.get(first)).find(Boolean);
+  if (!exported && new Set(types).size > 1) throw new Error(`${page}: the package has several types named ${first}`);
+  const owner = exported ?? types[0];
+  return owner && member ? membersOf(owner).find((symbol) => symbol.name === member) : owner;
 }

@@ -3,12 +3,14 @@
  *
  *   npm run manual -- [--update] [PAGE|FOLDER]…
  *
- * --update rewrites signatures, and the pictures that a page's commands draw. Run the formatter afterwards.
+ * --update rewrites the API reference, and the pictures that a page's commands draw. Run the formatter afterwards.
  */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { followPage } from './examples.ts';
 import { lintPage } from './lint-page.ts';
-import { pageFiles, readPage } from './read-page.ts';
+import { pageFiles, readPage, root } from './read-page.ts';
 
 const { values, positionals } = parseArgs({ options: { update: { type: 'boolean' } }, allowPositionals: true });
 const update = values.update === true;
@@ -21,13 +23,19 @@ function report(subject: string, problems: readonly string[]): void {
   if (problems.length > 0) process.exitCode = 1;
 }
 
-if (files.some((file) => file.startsWith('docs/reference/'))) {
+if (files.some((file) => file.startsWith('docs/api/'))) {
   // Reading the declarations takes seconds.
-  const { belongsTo, lackOf, requiredEntries, staleSignatures } = await import('./reference.ts');
-  const stale = files.flatMap((file) => staleSignatures(readPage(file), update));
-  const pages = pageFiles().map((file) => readPage(file));
-  const entries = requiredEntries().filter(({ page }) => files.some((file) => belongsTo(file, page)));
-  report('the reference', [...stale, ...entries.flatMap((entry) => lackOf(entry, pages) ?? [])]);
+  const { gapsIn, generatedPage, referencePages } = await import('./reference.ts');
+  const pages = referencePages();
+  const chosen = pages.filter(({ file }) => files.includes(file));
+  const stale: string[] = [];
+  for (const page of chosen) {
+    const generated = await generatedPage(page, pages);
+    if (generated === page.markdown) continue;
+    if (update) writeFileSync(join(root, page.file), generated);
+    else stale.push(`${page.file} differs from the doc comments; run "npm run manual -- --update ${page.file}"`);
+  }
+  report('the API reference', [...stale, ...gapsIn(pages, chosen)]);
 }
 
 for (const file of files) {
