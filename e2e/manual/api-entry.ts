@@ -1,101 +1,99 @@
 /** Turns a declaration and its doc comment into an entry of the API reference. core/RECIPES.md lists the tags. */
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { checker, isOwn, membersOf, typeOf } from './api.ts';
+import {
+  callDeclarationsOf,
+  isReadable,
+  memberSignatures,
+  nameOf,
+  signatureOf,
+  type HasEntry,
+} from './api-signature.ts';
+import { checker, membersOf, typeOf } from './api.ts';
 import { readPage } from './read-page.ts';
+
+export interface Entry {
+  /** As in its heading, such as `ZooKeeper.create`. */
+  name: string;
+  symbol: ts.Symbol;
+  file: string;
+  anchor: string;
+}
 
 export interface Reference {
   /** The page that is being written. */
   page: string;
-  /** The address of each entry in the whole reference, from the root of the repository. */
-  addresses: ReadonlyMap<ts.Symbol, string>;
+  /** Those of the whole reference. The page's own come first. */
+  entries: readonly Entry[];
 }
 
-/** A longer declaration is mostly type parameters, which an editor shows better. */
-const longestSignature = 320;
+const entryTest =
+  ({ entries }: Reference): HasEntry =>
+  (symbol) =>
+    entries.some((entry) => entry.symbol === symbol);
 
 /** @returns the Markdown that stands under the symbol's heading. */
 export function entryOf(symbol: ts.Symbol, reference: Reference): string {
-  const members = membersOf(symbol);
   const type = typeOf(symbol);
-  const isRecord = !type.isUnion() && type.getCallSignatures().length === 0;
+  const members = type.isUnion() ? [] : membersOf(type);
   const isType = (symbol.flags & ts.SymbolFlags.Type) !== 0;
-  const isListed = isRecord && members.some((member) => isType || commentOf(member, reference) !== '');
-  return [
+  const isListed = members.some((member) => isType || isDocumented(member));
+  const isCalled = !isType && callDeclarationsOf(symbol).length > 0;
+  const signature = isListed && !isCalled ? '' : signatureOf(symbol, entryTest(reference));
+  const { parameters, sentences, examples } = tagsOf(symbol, reference);
+  return paragraphs([
+    signature && `\`\`\`ts signature\n${signature}\n\`\`\``,
     commentOf(symbol, reference),
-    isListed ? memberList(symbol, members, reference) : signatureBlock(symbol),
-    ...taggedParagraphs(symbol, reference),
-  ]
-    .filter((part) => part !== '')
-    .join('\n\n');
+    parameters,
+    isListed ? memberList(symbol, members, `\`${symbol.name}\` includes`, reference) : optionList(symbol, reference),
+    sentences.join(' '),
+    ...examples,
+  ]);
+}
+
+const paragraphs = (parts: readonly string[]): string => parts.filter((part) => part !== '').join('\n\n');
+
+const isDocumented = (symbol: ts.Symbol): boolean =>
+  symbol.getDocumentationComment(checker).length + symbol.getJsDocTags(checker).length > 0;
+
+/** @returns the members of a function's `options`, if their type has no entry of its own. */
+function optionList(symbol: ts.Symbol, reference: Reference): string {
+  const options = callDeclarationsOf(symbol)[0]?.parameters.find((parameter) => nameOf(parameter) === 'options');
+  if (!options?.type || isReadable(options.type, entryTest(reference))) return '';
+  const type = checker.getTypeFromTypeNode(options.type);
+  const optionality = ({ flags }: ts.Symbol): number => flags & ts.SymbolFlags.Optional;
+  const members = type.isUnion() ? [] : membersOf(type).sort((a, b) => optionality(a) - optionality(b));
+  return members.some(isDocumented) ? memberList(symbol, members, 'The options also include', reference) : '';
 }
 
 /** Members that have an entry of their own are left out, and so are those of a base type that has one. */
-function memberList(symbol: ts.Symbol, members: readonly ts.Symbol[], reference: Reference): string {
+function memberList(symbol: ts.Symbol, members: readonly ts.Symbol[], includes: string, reference: Reference): string {
+  const hasEntry = entryTest(reference);
   const baseOf = ({ declarations }: ts.Symbol): ts.Symbol | undefined => {
     const owner = ts.findAncestor(declarations![0]!.parent, (node) => ts.isStatement(node)) as ts.DeclarationStatement;
     const base = owner.name && checker.getSymbolAtLocation(owner.name);
-    const isWhole = base && membersOf(base).every(({ name }) => members.some((member) => member.name === name));
-    return isWhole && base !== symbol && reference.addresses.has(base) ? base : undefined;
+    if (!base || base === symbol || !(base.flags & ts.SymbolFlags.Type) || !hasEntry(base)) return undefined;
+    return membersOf(typeOf(base)).every(({ name }) => members.some((each) => each.name === name)) ? base : undefined;
   };
+  // An error's `name` only repeats its heading, unless a comment says more.
+  const isNoise = (member: ts.Symbol) =>
+    symbol.flags & ts.SymbolFlags.Class && member.name === 'name' && !isDocumented(member);
   const items = members
-    .filter((member) => !baseOf(member) && !reference.addresses.has(member))
-    .map((member) => {
-      const text = [commentOf(member, reference), ...taggedParagraphs(member, reference)]
-        .filter((part) => part !== '')
-        .reduce(
-          (all, part) => all + (all === '' ? '' : /^(```|- )/.test(part) || all.endsWith('```') ? '\n\n' : ' ') + part,
-          '',
-        );
-      return `- ${code(memberDeclaration(member))}${text && `: ${text.replace(/\n(?=.)/g, '\n  ')}`}`;
-    });
+    .filter((member) => !baseOf(member) && !hasEntry(member) && !isNoise(member))
+    .map((member) => memberItem(member, reference));
   const bases = [...new Set(members.flatMap((member) => baseOf(member) ?? []))];
-  const inherited = bases.map((base) => linkTo(base.name, base, reference)).join(' and ');
-  return [inherited && `\`${symbol.name}\` includes everything in ${inherited}.`, items.join('\n')].join('\n\n').trim();
+  const inherited = bases.map((base) => linkTo(base.name, reference, base)).join(' and ');
+  return paragraphs([items.join('\n'), inherited && `${includes} everything in ${inherited}.`]);
 }
 
-const code = (text: string): string => (text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``);
-
-function memberDeclaration(member: ts.Symbol): string {
-  const declared = textOf(member.declarations![0]!)
-    .replace(/\s+/g, ' ')
-    .replace(/^readonly |;$| \| undefined(?=;$)|;(?= })/g, '');
-  if (declared.length <= longestSignature / 3) return declared;
-  return callsOf(member)[0] ?? member.name + (member.flags & ts.SymbolFlags.Optional ? '?' : '');
-}
-
-function signatureBlock(symbol: ts.Symbol): string {
-  const nodes = symbol
-    .declarations!.filter(isOwn)
-    .map((node) => (ts.isVariableDeclaration(node) ? node.parent.parent : node));
-  const declared = nodes.map(textOf).join('\n');
-  const signature = declared.length <= longestSignature ? declared : callsOf(symbol).join('\n');
-  const isUnionOfNames = signature === '' && typeOf(symbol).isUnion() && !declared.includes('{');
-  return signature || isUnionOfNames ? `\`\`\`ts signature\n${signature || declared}\n\`\`\`` : '';
-}
-
-const printer = ts.createPrinter({ removeComments: true });
-
-function textOf(node: ts.Node): string {
-  return printer
-    .printNode(ts.EmitHint.Unspecified, node, node.getSourceFile())
-    .replace(/^(export )?(default )?(declare )?|ZootropeDesign\.|import\([^)]*\)\./g, '')
-    .replace(/^( {4})+/gm, (indent) => indent.slice(indent.length / 2));
-}
-
-/** @returns how a function is called, with the names of its parameters and without their types. */
-function callsOf(symbol: ts.Symbol): string[] {
-  const calls = typeOf(symbol)
-    .getNonNullableType()
-    .getCallSignatures()
-    .map(({ declaration }) => {
-      const parameters = (declaration!.parameters as readonly ts.ParameterDeclaration[]).map(
-        ({ name, questionToken, dotDotDotToken }) =>
-          `${dotDotDotToken ? '...' : ''}${name.getText()}${questionToken ? '?' : ''}`,
-      );
-      return `${symbol.name}(${parameters.join(', ')})`;
-    });
-  return [...new Set(calls)];
+function memberItem(member: ts.Symbol, reference: Reference): string {
+  const code = (text: string): string => (text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``);
+  const { parameters, sentences, examples } = tagsOf(member, reference);
+  const comment = commentOf(member, reference);
+  const prose = [comment, sentences.join(' ')].join(comment.includes('\n') ? '\n\n' : ' ').trim();
+  const text = paragraphs([`${prose && `: ${prose}`}${parameters && `\n${parameters}`}`, ...examples]);
+  const signatures = memberSignatures(member, entryTest(reference)).map(code).join(' or ');
+  return `- ${signatures}${text.replace(/\n(?=.)/g, '\n  ')}`;
 }
 
 function commentOf(symbol: ts.Symbol, reference: Reference): string {
@@ -106,42 +104,46 @@ function commentOf(symbol: ts.Symbol, reference: Reference): string {
 function markdownOf(parts: readonly ts.SymbolDisplayPart[] | undefined, reference: Reference): string {
   return ts
     .displayPartsToString([...(parts ?? [])])
-    .replace(/\{@link ([\w.]+) ?\}/g, (_, name: string) => {
-      const entry = [...reference.addresses].filter(([, address]) =>
-        address.endsWith(`#${name.replace('.', '').toLowerCase()}`),
-      );
-      const [symbol] = entry.find(([, address]) => address.startsWith(reference.page)) ?? entry[0] ?? [];
-      return linkTo(name, symbol, reference);
-    })
+    .replace(/\{@link ([\w.]+) ?\}/g, (_, name: string) => linkTo(name, reference))
     .split(/(^```[^]*?^```)/m)
     .map((piece, at) => (at % 2 === 1 ? piece : piece.replace(/(?<=[^\n|])\n *(?=[^\s|])(?!- |\d+\. )/g, ' ')))
     .join('')
     .trim();
 }
 
-function linkTo(name: string, symbol: ts.Symbol | undefined, { page, addresses }: Reference): string {
-  const address = symbol && addresses.get(symbol);
-  if (!address) throw new Error(`${page}: a doc comment links to ${name}, which has no entry`);
-  return `[\`${name}\`](${relative(page, address)})`;
+function linkTo(name: string, { page, entries }: Reference, symbol?: ts.Symbol): string {
+  const entry = entries.find((each) => (symbol ? each.symbol === symbol : each.name === name));
+  if (!entry) throw new Error(`${page}: a doc comment links to ${name}, which has no entry`);
+  return `[\`${name}\`](${relative(page, `${entry.file}#${entry.anchor}`)})`;
 }
 
 function relative(page: string, address: string): string {
   return address.startsWith(`${page}#`) ? address.slice(page.length) : posix.relative(posix.dirname(page), address);
 }
 
-function taggedParagraphs(symbol: ts.Symbol, reference: Reference): string[] {
-  const tagged = (tag: string): string[] =>
-    symbol.getJsDocTags(checker).flatMap(({ name, text }) => (name === tag ? markdownOf(text, reference) : []));
-  const parameters = tagged('param').map((text) => text.replace(/^(\S+) /, '- `$1`: '));
-  const paragraphs = [
-    [...new Set(parameters)].join('\n'),
-    ...tagged('default').map((text) => `The default is ${text.replace(/\.$/, '')}.`),
-    ...tagged('returns').map((text) => `Returns ${text}`),
-    ...tagged('throws').map((text) => `Throws ${text.replace(/^\{(\w+)\}/, '`$1`')}`),
-    ...tagged('example'),
-    ...tagged('see').map((address) => `See ${guideLink(address.replace(/\s/g, ''), reference.page)}.`),
+/** Overloads may repeat a tag, which is then shown once. */
+function tagsOf(
+  symbol: ts.Symbol,
+  reference: Reference,
+): { parameters: string; sentences: string[]; examples: string[] } {
+  const tagged = (tag: string): string[] => [
+    ...new Set(
+      symbol.getJsDocTags(checker).flatMap(({ name, text }) => (name === tag ? markdownOf(text, reference) : [])),
+    ),
   ];
-  return [...new Set(paragraphs)].filter((text) => text !== '');
+  const guides = tagged('see').map((address) => guideLink(address.replace(/\s/g, ''), reference.page));
+  return {
+    parameters: tagged('param')
+      .map((text) => text.replace(/^(\S+) /, '- `$1`: '))
+      .join('\n'),
+    sentences: [
+      ...tagged('default').map((text) => `The default is ${text.replace(/\.$/, '')}.`),
+      ...tagged('returns').map((text) => `Returns ${text}`),
+      ...tagged('throws').map((text) => `Throws ${text.replace(/^\{(\w+)\}/, '`$1`')}`),
+      ...(guides.length > 0 ? [`See ${guides.join(' and ')}.`] : []),
+    ],
+    examples: tagged('example'),
+  };
 }
 
 /** @param address a page of the manual, from the root of the repository. A link is named after its heading. */

@@ -50,7 +50,7 @@ function symbolsOf(source: ts.SourceFile): ts.Symbol[] {
     );
 }
 
-function resolved(symbol: ts.Symbol): ts.Symbol {
+export function resolved(symbol: ts.Symbol): ts.Symbol {
   return symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
 }
 
@@ -62,11 +62,16 @@ export function typeOf(symbol: ts.Symbol): ts.Type {
   return isType ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol);
 }
 
-/** @returns the fields and methods that users can see. */
-export function membersOf(symbol: ts.Symbol): ts.Symbol[] {
+/** @returns the fields and methods that users can see, in the order of their declarations. */
+export function membersOf(type: ts.Type): ts.Symbol[] {
+  const home = (type.aliasSymbol ?? type.getSymbol())?.declarations?.[0]?.getSourceFile();
+  const fileOf = (node: ts.Node): string => (node.getSourceFile() === home ? '' : node.getSourceFile().fileName);
   return checker
-    .getPropertiesOfType(typeOf(symbol).getNonNullableType())
-    .filter(({ name, declarations }) => declarations?.some(isOwn) && !/^(#|_)/.test(name));
+    .getPropertiesOfType(type.getNonNullableType())
+    .filter(({ name, declarations }) => declarations?.some(isOwn) && !/^[#_~]/.test(name))
+    .sort(({ declarations: [a] = [] }, { declarations: [b] = [] }) => {
+      return fileOf(a!).localeCompare(fileOf(b!), 'en') || a!.pos - b!.pos;
+    });
 }
 
 /** The types of the package's declaration files, because an export may mention a type that isn't exported itself. */
@@ -93,5 +98,5 @@ export function symbolNamed(name: string, page: string): ts.Symbol | undefined {
   const exported = own.map(({ names }) => names.get(first)).find(Boolean);
   if (!exported && new Set(types).size > 1) throw new Error(`${page}: the package has several types named ${first}`);
   const owner = exported ?? types[0];
-  return owner && member ? membersOf(owner).find((symbol) => symbol.name === member) : owner;
+  return owner && member ? membersOf(typeOf(owner)).find((symbol) => symbol.name === member) : owner;
 }
