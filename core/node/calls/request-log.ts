@@ -1,17 +1,23 @@
 /** The requests that a test can read. They stay out of traces, since headers and bodies may have credentials. */
 
+/** A request, as `requests()` lists it, and as the functions `answer` and `chunks` get it. */
 export interface ServiceRequest {
+  /** The HTTP method. */
   readonly method: string;
   /** The path and query, such as `/orders?page=2`. */
   readonly url: string;
-  /** Names are in lower case. */
+  /** The headers, with names in lower case. In virtual time, those that `fetch` adds by itself are missing. */
   readonly headers: Readonly<Record<string, string | undefined>>;
-  /** Decoded as UTF-8; empty if there is none. */
+  /**
+   * The body, decoded as UTF-8, or an empty string. A service keeps 16 MB of bodies in all, and reading one that didn't fit
+   * throws a `RangeError`.
+   */
   readonly body: string;
 }
 
+/** Results and services both have this method. */
 export interface RequestList {
-  /** The requests that reached the service, in the order sent. Those that were dropped, or refused during a kill, are left out. */
+  /** Lists the requests that reached the service, in the order sent, without those that were dropped or refused during a kill. */
   requests(): ServiceRequest[];
 }
 

@@ -13,22 +13,26 @@ import { withVisibleControls } from '../wire/terminal.ts';
 import { callsPage } from './calls-pictures.ts';
 import type { RequestList, ServiceRequest } from './request-log.ts';
 
+/** The verdict on an HTTP client, from {@link tryCalls} or from a service's `verdict()`. */
 export interface CallsResult extends RequestList {
-  /** True only if everything was tested, and is as expected. */
+  /** Whether everything was tested, and was as expected. */
   holds: boolean;
   /** `unknown` means not tested. */
   status: 'holds' | 'broken' | 'unknown';
-  /** The reason, in one line. If the run wasn't tested, what was missing and how to get it. */
+  /** The reason in one line. If the run wasn't tested, it says what was missing and how to get it. */
   why: string;
   /** The requests, faults and harm, in a few lines. */
   story: string;
-  /** What the search found, as lines to add to the text. */
+  /** What the search found, as lines to add to the scenario. */
   fault?: string;
-  /** The run as NDJSON, for `zootrope check` and `zootrope figure`. Empty if there was no run. */
+  /**
+   * The run as NDJSON, for `zootrope check` and `zootrope figure`. Like the story, it leaves out queries and bodies, which
+   * may have credentials. It is empty if there was no run.
+   */
   readonly trace: string;
-  /** A self-contained HTML page that steps through the run. Empty if there was no run. */
+  /** Returns a self-contained HTML page that steps through the run, or an empty string if there was no run. */
   figure(): string;
-  /** Unless it holds, writes the figure and the trace to `test-results/zootrope`, and throws with the story. */
+  /** Unless the run holds, saves the figure and the trace in `test-results/zootrope`, and throws with the reason and the story. */
   assert(): void;
 }
 

@@ -36,7 +36,7 @@ const staysHalfOpen = 'Your code then stops sending requests, like a circuit bre
 const nothingToTry: Gap = {
   code: 'nothing-to-judge',
   says: 'The search found no fault to try.',
-  advice: 'Write a fault into the text, or leave more time before the expectations begin.',
+  advice: 'Write a fault into the scenario, or leave more time before the expectations begin.',
 };
 
 /**
@@ -115,7 +115,7 @@ async function searchLosses(calm: PlayedText, before: CallsSearch, runWith: RunW
 function describeTrials({ stuck, recovered }: TrialSearch): string {
   if (stuck) {
     const option = stuck.lostAs ? ` with lostAs: '${stuck.lostAs}'` : '';
-    const advice = 'Your text allows that; to forbid it, add a line such as “expect no failed call after 2 min”.';
+    const advice = 'Your scenario allows that; to forbid it, add a line such as “expect no failed call after 2 min”.';
     return ` It also added “${stuck.lines.join('” and “')}”${option}. ${staysHalfOpen} ${advice}`;
   }
   if (recovered === 0) return '';

@@ -16,19 +16,20 @@ export const serviceOptionEntries = {
 const optionsSchema = strictOptions(serviceOptionEntries);
 
 /**
- * Serves the service of a text over HTTP, in real time from the first request.
+ * Serves a simulated HTTP service on 127.0.0.1. Its clock is real, and starts with the first request. A run lasts at most
+ * ten minutes.
  *
- *     await using bank = await startService('shop pays the bank. expect 1 charge');
- *     await bank.fault('drop the next message from the bank to shop');
- *     await pay(bank.url);
- *     (await bank.verdict()).assert();
+ * The service accepts any `Origin` and `Host`, and refuses a body over 16 MB. It counts every request except a browser's
+ * preflight and favicon requests.
  *
- * Rejects if the text or an option is invalid, or the port is taken.
+ * Rejects if the scenario or an option is invalid, or the port is taken.
+ *
+ * @see docs/test/http-server.md
  */
-export async function startService(text: string, options: TestServiceOptions = {}): Promise<TestService> {
+export async function startService(scenario: string, options: TestServiceOptions = {}): Promise<TestService> {
   const { service } = await withRefusals(() => {
-    checkText(text, 'startService');
-    return openService(text, checkOptions(optionsSchema, options, 'startService: options'));
+    checkText(scenario, 'startService');
+    return openService(scenario, checkOptions(optionsSchema, options, 'startService: options'));
   });
   return { ...service, fault: (faults) => withRefusals(() => service.fault(faults)) };
 }

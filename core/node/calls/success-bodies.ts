@@ -72,5 +72,5 @@ function call(option: string, ofRequest: OfRequest, request: ServiceRequest): un
   }
   if (!types.isPromise(value)) return value;
   value.catch(() => {});
-  throw new Error(`${option} must return its value, not a promise; the text says how long the service takes`);
+  throw new Error(`${option} must return its value, not a promise; the scenario says how long the service takes`);
 }

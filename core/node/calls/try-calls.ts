@@ -16,15 +16,27 @@ const otherRuntimes: readonly string[] = ['Bun', 'Deno'];
 let queue: Promise<unknown> = Promise.resolve();
 
 /**
- * Runs your client code against the service of a text, in virtual time.
+ * Runs your HTTP client against a simulated service in virtual time, and judges it. A run ends after ten virtual minutes,
+ * or after 1,000 requests for one call.
  *
- *     const result = await tryCalls('shop pays the bank', ({ url }) => () => pay(url, order), { search: true });
- *     result.assert();
+ * Rejects if the scenario or an option is invalid, if timers are faked, inside another `tryCalls`, and on Bun or Deno.
  *
- * Rejects if the text or an option is invalid, or timers are faked. Code that can't be judged gives the status `unknown`.
+ * @param scenario Says who calls what, what goes wrong, and what you expect.
+ * @param setUp Is called with the service's `{ url }` once for each run. It creates your clients, and returns or resolves
+ * to a function that makes one call. That function gets `{ caller }`, the caller's name.
+ * @example
+ * ```js
+ * import { tryCalls } from 'zootrope/testing';
+ *
+ * const result = await tryCalls('web calls api. kill api for 10 s', ({ url }) => {
+ *   return () => fetch(url);
+ * });
+ * console.log(result.status); // broken
+ * ```
+ * @see docs/test/http.md
  */
-export function tryCalls(text: string, create: CreateCaller, options: TryCallsOptions = {}): Promise<CallsResult> {
-  return withRefusals(() => judgeInTurn(text, create, options));
+export function tryCalls(scenario: string, setUp: CreateCaller, options: TryCallsOptions = {}): Promise<CallsResult> {
+  return withRefusals(() => judgeInTurn(scenario, setUp, options));
 }
 
 function judgeInTurn(text: string, create: CreateCaller, options: TryCallsOptions): Promise<CallsResult> {

@@ -12,17 +12,23 @@ import { loopbackAddress } from '../wire/loopback-http.ts';
 import { bypassProxyOnLoopback } from './bypass-proxy.ts';
 import { ownCommand } from './own-command.ts';
 
+/** The options of `zooConfig`. */
 export interface ZooConfigOptions extends Pick<TestEnsembleOptions, 'check' | 'servers' | 'tickTimeMs'> {
-  /** The text of `zooService`, such as `shop pays the bank`. */
+  /** The scenario of `zooService`, such as `shop pays the bank`. Without one, there is no service. */
   service?: string;
-  /** The first of the ports that it uses: one for control, one for the service, and one for each server. 4181 by default. */
+  /**
+   * The control port. The service takes the next port, and ZooKeeper's servers take the ones after that.
+   *
+   * @default 4181
+   */
   port?: number;
 }
 
+/** The result of `zooConfig`. */
 export interface ZooConfig {
-  /** Starts the ensemble. List it before your app. */
+  /** Starts `zootrope serve`, without a package manager or a network. List it before your app. */
   webServer: { command: string; url: string };
-  /** The configuration's `use`, or a part to spread into it. */
+  /** Sets `zooServer`, `zooOptions` and `zooServiceOptions`. Spread it into the configuration's `use`. */
   use: {
     zooServer: string;
     zooOptions: TestEnsembleOptions;
@@ -30,14 +36,15 @@ export interface ZooConfig {
     /** Never set. TypeScript accepts this object as a `use` only if it shares a name with Playwright's own options. */
     baseURL?: never;
   };
-  /** The addresses to give to your app. */
+  /** ZooKeeper's address, to give to your app. */
   connectString: string;
+  /** The service's address, to give to your app. */
   serviceUrl: string;
 }
 
 const optionsSchema = strictOptions({
   check: ensembleEntries.check,
-  service: v.optional(v.string('a text such as "shop pays the bank"')),
+  service: v.optional(v.string('a scenario such as "shop pays the bank"')),
   // It leaves room for the ports of the service and of five servers.
   port: v.optional(wholeNumber(1, 65_529)),
   servers: ensembleEntries.servers,
@@ -56,10 +63,16 @@ function startRecording(): void {
 }
 
 /**
- * The parts of a Playwright configuration for an ensemble that all tests share. It also sets `ZOOTROPE_RECORD`, and adds
- * 127.0.0.1 to `NO_PROXY` if a proxy is set.
+ * Returns the parts of a Playwright configuration for an ensemble that all tests share. It starts no process, but changes
+ * two things in the environment:
+ *
+ * - Unless `ZOOTROPE_RECORD` is set, it points that variable to a temporary folder, which it removes after the run. Node
+ *   processes under `webServer` then record their locks and retries for the reports of failed tests. To turn that off, set
+ *   the variable to an empty string.
+ * - If a variable such as `HTTP_PROXY` is set, it adds `127.0.0.1` to `NO_PROXY` and `no_proxy`.
  *
  * @throws if an option or a check is invalid.
+ * @see docs/test/playwright.md
  */
 export function zooConfig(options: ZooConfigOptions = {}): ZooConfig {
   checkOptions(optionsSchema, options, 'zooConfig: options');

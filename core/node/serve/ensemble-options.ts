@@ -3,19 +3,32 @@ import * as v from 'valibot';
 import { checkOptions, numberThat, strictOptions, type EntriesOf } from '../wire/check-options.ts';
 import { tickTimeRangeMs } from './serve.ts';
 
+/** The options of {@link startEnsemble}, and of Playwright's `zooOptions`. */
 export interface TestEnsembleOptions {
   /**
-   * Which writes need which lock, such as `/report under /lock` or `/orders/* under /locks/*`. In Playwright, also which
-   * requests to `zooService` do: `POST /charges under /lock`.
+   * Says which writes need which lock, as in `/report under /lock`. Without a check, no write is judged.
+   *
+   * @see docs/test/checks.md
    */
   check?: string | readonly string[];
-  /** 1 by default. */
+  /**
+   * The number of servers.
+   *
+   * @default 1
+   */
   servers?: 1 | 3 | 5;
-  /** 200 by default. A session lasts 2 to 20 ticks, whatever its client asks for. */
+  /**
+   * The length of a tick, from 10 ms to an hour. A session's timeout is 2 to 20 ticks, whatever its client asks for.
+   *
+   * @default 200, which allows timeouts of 0.4 to 4 s
+   */
   tickTimeMs?: number;
-  /** The first server's port on 127.0.0.1; each further server takes the next. By default, free ports. */
+  /** The first server's port on 127.0.0.1. Each further server takes the next port. By default, they take free ports. */
   port?: number;
-  /** The connect string of a real ZooKeeper to use instead, through a proxy. It takes only faults of connections, and no check. */
+  /**
+   * The connect string of a real ZooKeeper to use through a proxy, such as `zk1:2181,zk2:2181/app`. The proxy keeps the
+   * chroot, and doesn't support TLS. This option can't be combined with `check`, `servers` or `tickTimeMs`.
+   */
   upstream?: string | undefined;
 }
 

@@ -187,7 +187,7 @@ function whyUnknown(expectation: Expectation, observed: Observed): Gap | undefin
   )
     return callsUnknown(
       'The service can’t tell its callers apart.',
-      'Send a Zootrope-Client header with a name from the text.',
+      'Send a Zootrope-Client header with a name from the scenario.',
     );
   const topics = topicsOf(expectation);
   if (topics.every((topic) => seenByServer.includes(topic))) return undefined;

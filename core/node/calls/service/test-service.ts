@@ -3,24 +3,28 @@ import type { RequestList } from '../request-log.ts';
 import type { CallsResult } from '../result.ts';
 import type { TryCallsOptions } from '../virtual/options.ts';
 
+/** The options of {@link startService}. */
 export interface TestServiceOptions extends Pick<TryCallsOptions, 'seed' | 'answer' | 'chunks' | 'lostAs'> {
-  /** On 127.0.0.1. By default, a free port. */
+  /** The port on 127.0.0.1. By default, the service takes a free one. */
   port?: number;
 }
 
+/** A running service. {@link startService} resolves to one, and Playwright's `zooService` is one. */
 export interface TestService extends AsyncDisposable, RequestList {
-  /** Such as `http://127.0.0.1:40123`. A request with any method and path is a call to the service. */
+  /** The address for your client. A request with any method and path is a call to the service. */
   readonly url: string;
   /**
-   * Injects a fault now (`kill the bank`, `the bank takes 3 s`), or later (`2 s: pause the bank for 5 s`). Takes one per line.
-   * Without a duration, it lasts until it is healed. A kill resets every connection and closes the port; `heal` resolves once
-   * the port is open again, and rejects if something else has taken it.
+   * Injects or schedules faults, and rejects if one is invalid. A fault without a duration lasts until you heal it, but
+   * `fails the next 2 calls` can't be healed once it has begun. After a kill, `heal()` resolves when the port is open
+   * again, and rejects if another program has taken it.
+   *
+   * @see docs/test/http-faults.md
    */
   fault(text: string): Promise<TestFault>;
-  /** Judges the requests so far, including those that the service is still working on. Also works after `close`. */
+  /** Judges the requests so far, including those that the service is still working on. */
   verdict(): Promise<CallsResult>;
-  /** A self-contained HTML page that steps through the run so far. Also works after `close`. */
+  /** Makes a self-contained HTML page that steps through the run so far. */
   figure(): Promise<string>;
-  /** Closes the port and its connections. `await using` calls it. */
+  /** Closes the port and its connections. `await using` calls it for you. `verdict` and `figure` still work afterwards. */
   close(): Promise<void>;
 }

@@ -68,7 +68,7 @@ async function trySeeds(first: LoggedRun, runner: CodeRunner): Promise<{ played:
   const tested = passes.length === count ? `all ${count} seeds` : `the ${passes.length} of ${count} seeds that test it`;
   return {
     played,
-    remark: `The fault is random; this run has seed ${played.run!.trace.header.seed}, and the text holds under ${tested}.`,
+    remark: `The fault is random; this run has seed ${played.run!.trace.header.seed}, and the scenario holds under ${tested}.`,
   };
 }
 

@@ -13,23 +13,39 @@ export type LostAs = (typeof losses)[number];
 export const isLostAs = (value: unknown): value is LostAs => losses.includes(value as LostAs);
 export const resetsConnection = (lostAs: LostAs | undefined): boolean => lostAs === 'reset' || lostAs === 'cut';
 
+/** The options of {@link tryCalls}. */
 export interface TryCallsOptions {
-  /** Decides latencies, `Math.random` and crypto's random numbers. By default it is 7, and a random fault is tried under others too. */
+  /**
+   * Decides latencies and random faults, and in `tryCalls` your code's random numbers. Without it, the seed is 7, and
+   * `tryCalls` tries a random fault under other seeds too.
+   */
   seed?: number;
-  /** Looks for the smallest fault that breaks the code. */
+  /**
+   * Looks for the smallest fault that breaks your code. If you set `lostAs`, the search loses messages only in that way.
+   *
+   * @default `false`
+   */
   search?: boolean;
-  /** The JSON body of a success, or a function that makes it from the request. By default it has only an `id`. */
+  /**
+   * The JSON body of a success, or a function that makes it from a {@link ServiceRequest}. By default, or if the function
+   * returns `undefined`, the body has only an `id`. The function is called for every request of every run, even one that
+   * a fault then fails, so it should depend only on the request. If it throws or is `async`, the run is not tested.
+   */
   // Equivalent to `unknown`, which would leave the function's parameter without a type.
   // oxlint-disable-next-line typescript/no-empty-object-type
   answer?: ((request: ServiceRequest) => unknown) | {} | null | undefined;
   /**
-   * The body of a streamed success, or a function that makes it from the request. It is sent as it is, and spread over the
-   * time that the service takes. With `answer` too, only requests that ask for a stream get it.
+   * The pieces of a streamed success: 1 to 10,000 strings, or a function of the request, which may also return none. They
+   * are sent unchanged as `text/event-stream`, the first at once, and the rest spread over the time that the service
+   * `takes`. If you also give `answer`, only requests with `"stream": true`, `Accept: text/event-stream` or `?alt=sse` are
+   * streamed.
    */
   chunks?: readonly string[] | ((request: ServiceRequest) => readonly string[]);
   /**
-   * What the code notices of a lost message: `silence` (the default), or a connection `reset`. `stall` and `cut` do the same,
-   * but only after a reply's headers and part of its body have arrived.
+   * What your code notices of a dropped message. With `'silence'`, nothing arrives, and with `'reset'`, the connection is
+   * reset. `'stall'` and `'cut'` do the same, but only after a reply's headers and half of its body have arrived.
+   *
+   * @default `'silence'`
    */
   lostAs?: LostAs;
 }
@@ -71,7 +87,7 @@ export function checkArguments(text: unknown, create: unknown, options: TryCalls
 
 /** @throws {TypeError} */
 export function checkText(text: unknown, caller: string): void {
-  if (typeof text !== 'string') refuse(text, `${caller}: the text`, 'a string such as "shop pays the bank"');
+  if (typeof text !== 'string') refuse(text, `${caller}: the scenario`, 'a string such as "shop pays the bank"');
 }
 
 export function areChunks(value: unknown): value is readonly string[] {

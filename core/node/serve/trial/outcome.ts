@@ -1,59 +1,68 @@
 /** What a trial reports. These types are published, so this file imports nothing. */
 
-/** A fault and its result, as `--json` prints it. */
+/** The result of one fault. */
 export interface FaultStatus {
+  /** The fault's sentence. */
   fault: string;
-  /** When it happened, in milliseconds since 1970; absent if it has not. */
+  /** When the fault happened, in milliseconds since 1970. It is absent until then. */
   atMs?: number;
-  /** Why it could not happen. */
+  /** Why the fault could not happen. */
   failed?: string;
-  /** The session that it ended; of several, the last. */
+  /** The last session that the fault ended. */
   expired?: string;
-  /** Says so if it happened, but had no effect. The run then doesn't hold. */
+  /** Present if the fault happened but had no effect, which makes the run not tested. */
   note?: string;
 }
 
+/** The result of one check. */
 export interface ClaimStatus {
+  /** The check as a sentence, such as “nobody writes /report without holding /lock”. */
   statement: string;
-  /** `unknown` if the run didn't test the check: it saw no work, the faults missed, or it may have overlooked something. */
+  /** The verdict on this check alone. */
   verdict: 'holds' | 'broken' | 'unknown';
-  /** The reason, unless it holds. */
+  /** The reason, unless the check holds. */
   why?: string;
-  /** The check's lock if nobody held it, or its path if nobody created or wrote it: probably a typo. */
+  /** The check's lock or path if nobody used it, which suggests a typo. */
   unused?: string;
-  /** If it holds, what that rests on: who lost the lock, and how much work the check saw. */
+  /** If the check holds, who lost the lock, and how much work the check saw. */
   evidence?: string;
-  /** If it holds, what limits that result, such as that no holder lost the lock. */
+  /** If the check holds, what limits that result, such as that nobody lost the lock. */
   note?: string;
 }
 
 export interface TrialDetails {
-  /** One for each check. */
+  /** The result of each check. */
   claims: readonly ClaimStatus[];
+  /** The result of each fault. */
   faults: readonly FaultStatus[];
-  /** One for each session, in the order in which they were opened. A fault can use `client`, `name` or `session`. */
-  clients: readonly {
-    client: string;
-    name?: string;
-    session: string;
-    /** Says so if the session expired on a server that was cut off, or after less time than its client had asked for. */
-    note?: string;
-  }[];
-  /** Says so if there is no check, since nothing was judged then. */
+  /**
+   * The sessions, in the order in which they were opened. A fault can refer to one by its `client` (such as `client-1`),
+   * `name` or `session`. Its `note` says if it expired on a cut-off server, or sooner than its client had asked for.
+   */
+  clients: readonly { client: string; name?: string; session: string; note?: string }[];
+  /** Present if there is no check, to say that no write was judged. */
   note?: string;
 }
 
+/**
+ * The verdict on an ensemble's run.
+ *
+ * @see docs/test/failures.md
+ */
 export interface TestVerdict extends TrialDetails {
   /** Whether every fault has hit, and every check was tested and is unbroken. */
   holds: boolean;
-  /** `unknown` means not tested: no check is broken, but the run proves nothing. */
+  /** `unknown` means not tested. A run with neither a check nor a fault is not tested. */
   status: 'holds' | 'broken' | 'unknown';
-  /** What is broken, or what was missing and how to get it; empty if it holds. */
+  /** What is broken, or what was missing and how to get it. It is empty if the run holds. */
   why: string;
 }
 
-/** What `fault` resolves to. */
+/** What `fault()` resolves to, on an ensemble or a service. */
 export interface TestFault {
-  /** Ends the fault now, or cancels it if it is still to come. Does nothing if it is over, or after `close`. */
+  /**
+   * Ends the fault now, even if it has a duration. If the fault hasn't begun, this cancels it, and the verdict reports that
+   * it never happened. You can call it more than once, and after `close()`.
+   */
   heal(): Promise<void>;
 }
