@@ -54,7 +54,7 @@ function link(folder: string, ...names: string[]): void {
   for (const name of names) symlinkSync(join(repository, 'node_modules', name), join(folder, 'node_modules', name));
 }
 
-const firstExample = (page: string) => readPage(page).blocks[0]!.code;
+const example = (page: string, file: string) => readPage(page).blocks.find(({ marks }) => marks.title === file)!.code;
 
 function typeErrors(folder: string, ...args: string[]): string {
   const types = ['--types', 'node', '--typeRoots', join(repository, 'node_modules/@types')];
@@ -320,7 +320,7 @@ test.describe('the manual’s Playwright project', () => {
 test('the manual’s Vitest example passes', () => {
   const folder = installed();
   link(folder, 'valibot', 'xstate', 'vitest');
-  writeFileSync(join(folder, 'report.test.ts'), firstExample('docs/testing/node.md'));
+  writeFileSync(join(folder, 'report.test.ts'), example('docs/test/node.md', 'report.test.ts'));
   const { status, stderr } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run'], {
     cwd: folder,
     encoding: 'utf8',
@@ -337,11 +337,11 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
   for (const name of ['cases.js', 'clients.js', 'texts.js'])
     cpSync(join(repository, 'e2e/calls', name), join(folder, name));
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
-  const example = firstExample('docs/testing-calls/retry.md');
+  const retryTest = example('docs/test/http.md', 'pay.test.mjs');
   const cases = `import * as cases from './cases.js';`;
   const files = {
     'package.json': '{ "type": "module" }',
-    'node.js': `${example} ${cases} cases.testLibraries(test, 'node.txt'); cases.testEndlessCode(test);`,
+    'node.js': `${retryTest} ${cases} cases.testLibraries(test, 'node.txt'); cases.testEndlessCode(test);`,
     'calls.test.js': `import { test } from 'vitest'; ${cases} cases.testLibraries(test, 'vitest.txt');`,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -367,7 +367,7 @@ test('the service takes a page’s own requests, as its guide says', async ({ la
   const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
   const files = {
     'playwright.config.mjs': `export default ${JSON.stringify(config)};`,
-    'pay.spec.mts': firstExample('docs/testing-calls/from-a-page.md'),
+    'pay.spec.mts': example('docs/test/http-server.md', 'pay.spec.ts'),
     'types.mts': `import { mergeTests } from 'playwright/test';
       import { test } from 'zootrope/playwright';
       import { startService, type TestService, type TestServiceOptions } from 'zootrope/testing';

@@ -63,7 +63,7 @@ public class ReportJobTest {
         CuratorFramework ana = connect("ana");
         CuratorFramework ben = connect("ben");
         ana.create().forPath("/report");
-        trial.fault("500 ms after ana holds /lock: pause ana for 2 s");
+        trial.fault("500 ms after ana holds /lock: partition ana for 2 s");
         Thread first = new Thread(() -> job(ana, write));
         Thread second = new Thread(() -> job(ben, write));
         first.start();

@@ -93,7 +93,7 @@ finds_the_bug = pytest.mark.xfail(strict=True, raises=AssertionError, reason="wr
 def test_one_job_writes_at_a_time(trial, connect, write):
     ana, ben = connect(), connect()
     ana.create("/report")
-    trial.fault("500 ms after ana holds /lock: pause ana for 2 s")
+    trial.fault("500 ms after ana holds /lock: partition ana for 2 s")
     jobs = [threading.Thread(target=job, args=(client, name, write)) for client, name in [(ana, "ana"), (ben, "ben")]]
     for one in jobs:
         one.start()

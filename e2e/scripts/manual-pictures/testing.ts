@@ -7,8 +7,8 @@ import { readPage } from '../../manual/read-page.ts';
 const attachment = 'test-results/*/zootrope-figure.svg';
 const pictures = [
   { page: 'docs/start/playwright.md', drawn: attachment, saved: 'docs/start/playwright-report.svg' },
-  { page: 'docs/testing/replicas.md', drawn: attachment, saved: 'docs/testing/replicas.svg' },
-  { page: 'docs/testing/node.md', drawn: 'run.svg', saved: 'docs/testing/node-run.svg' },
+  { page: 'docs/test/replicas.md', drawn: attachment, saved: 'docs/test/replicas.svg' },
+  { page: 'docs/test/node.md', drawn: 'run.svg', saved: 'docs/test/node-run.svg' },
 ];
 
 for (const { page, drawn, saved } of pictures) {
