@@ -41,6 +41,7 @@ export const errors = {
   Throttled: { code: -127, definite: true },
 } as const;
 
+/** ZooKeeper's name for an error, such as `NoNode` or `ConnectionLoss`. */
 export type ErrorName = keyof typeof errors;
 
 const names = new Map<number, ErrorName>((Object.keys(errors) as ErrorName[]).map((name) => [errors[name].code, name]));

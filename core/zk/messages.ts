@@ -67,9 +67,14 @@ export const noPassword = 'AAAAAAAAAAAAAAAAAAAAAA==';
 // Client requests.
 
 /**
- * A znode's lifetime and naming. Source: `CreateMode`. A number stands for invalid flags, which get BadArguments. The
- * exception is 4, the container flag, on an op other than createContainer: that creates a persistent znode, or within a
- * multi a container.
+ * How long a new znode lasts. A sequential mode also adds a number to the znode's name. Numbers stand for invalid flags
+ * on the wire, so don't pass one.
+ *
+ * - A persistent znode lasts until it is deleted.
+ * - An ephemeral znode lasts until its session ends.
+ * - A container is removed by the server some time after its last child has gone.
+ * - A znode with a TTL is removed once it has no children and has gone unchanged for `ttlMs`. This needs
+ *   `zookeeper.extendedTypesEnabled=true`. Any other server answers `Unimplemented`, and closes the connection.
  */
 export type CreateMode =
   | 'persistent'
@@ -79,12 +84,17 @@ export type CreateMode =
   | 'container'
   | 'persistentWithTtl'
   | 'persistentSequentialWithTtl'
+  // Invalid flags from the wire, which get BadArguments. The exception is 4, the container flag, on an op other than
+  // createContainer: that creates a persistent znode, or within a multi a container.
   | number;
 
+/** One entry of an access control list (ACL), which says who may do what with a znode. */
 export interface Acl {
-  /** Bit mask: read 1, write 2, create 4, delete 8, admin 16. */
+  /** The sum of the permissions: read 1, write 2, create 4, delete 8 and admin 16. */
   perms: number;
+  /** How clients are identified, such as `world`, `digest`, or `auth` for the caller's own credentials. */
   scheme: string;
+  /** Who has the permissions: `anyone` for `world`, and an empty string for `auth`. */
   id: string;
 }
 
@@ -95,10 +105,10 @@ export interface RequestedAcl {
   id: string | null;
 }
 
-/** Which of a server’s two watch tables is meant. Source: `Watcher.WatcherType`. */
+/** Which watches to remove. `data` means those of `getData` and `exists`, and `children` those of `getChildren`. */
 export type WatchTable = 'children' | 'data' | 'any';
 
-/** Source: `AddWatchMode`. */
+/** What a persistent watch covers: one znode, or with `persistentRecursive` its descendants too. */
 export type WatchMode = 'persistent' | 'persistentRecursive';
 
 export type MultiOp =
@@ -158,19 +168,29 @@ export type Op = Request['op'];
 
 // Replies to successful requests.
 
+/** A znode's metadata. A zxid is the id of a transaction, and later transactions have greater ones. */
 export interface Stat {
+  /** The zxid that created the znode. */
   czxid: number;
+  /** The zxid of the last write to its data. */
   mzxid: number;
-  /** Milliseconds since 1970 on a real server; virtual milliseconds since start in simulation. */
+  /** When it was created, in milliseconds since 1970, or since the start of a simulation. */
   ctimeMs: number;
+  /** When its data was last written. */
   mtimeMs: number;
+  /** How often its data has changed. */
   version: number;
+  /** How often its list of children has changed. */
   cversion: number;
+  /** How often its ACL has changed. */
   aversion: number;
-  /** The session that owns an ephemeral, `0x0` for any other znode. */
+  /** The id of the session that owns it, or `0x0` if it isn't ephemeral. */
   ephemeralOwner: string;
+  /** The size of its data in bytes. */
   dataLength: number;
+  /** How many children it has. */
   numChildren: number;
+  /** The zxid of the last change to its list of children. */
   pzxid: number;
 }
 
@@ -185,12 +205,16 @@ export type OpResult =
   | { op: 'delete' | 'check' };
 
 /**
- * The result of one operation in a multi. A failed multi has only errors: null for the operations before the one that
- * failed, and RuntimeInconsistency for those after it. In a multiRead, each succeeds or fails by itself.
+ * The result of one operation in a multi. Its `op` says which fields it has: `path` for `create`, `path` and `stat` for
+ * `create2`, `stat` for `setData`, and none for `delete` and `check`. The cases for reads occur only in a multiRead,
+ * which the client doesn't send.
+ *
+ * In a failed multi, every result has `op: 'error'`. Its `error` is `null` for the operations before the one that
+ * failed, and `RuntimeInconsistency` for those after it.
  */
 export type MultiResult = OpResult | { op: 'error'; error: ErrorName | null };
 
-/** An authenticated identity of a connection. Source: `AuthUtil.getClientInfos`. */
+/** One identity that a server knows a client by, such as `{ scheme: 'ip', user: '127.0.0.1' }`. */
 export interface ClientInfo {
   scheme: string;
   user: string;

@@ -1,9 +1,9 @@
-/**
- * What a ZooKeeper client library does about its connection, where libraries differ: plain data that configures the one
- * session machine. `clientPresets` has the well-known ones.
- */
+/** How a client keeps its connection alive and recovers it, in the points where ZooKeeper's client libraries differ. */
 export interface ClientBehaviour {
-  /** When an idle client tells the ensemble that it is alive. */
+  /**
+   * When an idle client sends a heartbeat: after `share` of the session timeout, less a random time of up to
+   * `jitterMs`, counted `since` it last `sent` a message, or last `sentOrHeard` one.
+   */
   ping: {
     /** What restarts the wait: only sending, or receiving too. Only the first is safe. */
     since: 'sent' | 'sentOrHeard';
@@ -12,10 +12,17 @@ export interface ClientBehaviour {
     /** Up to this much is taken off at random, drawn for each connection. */
     jitterMs: number;
   };
-  /** What makes it hang up on a silent server: having heard nothing for 2/3 of the timeout, or no answer to its last ping. */
+  /**
+   * Whether the client leaves a silent server after two thirds of the session timeout, or when a heartbeat goes
+   * unanswered.
+   */
   hangsUp: 'afterReadTimeout' | 'onUnansweredPing';
-  /** How long it waits for a TCP connection: the session timeout divided by the number of servers, or all of it. */
+  /** Whether a TCP connection may take the session timeout divided by the number of servers, or all of it. */
   dialling: 'shareOfTimeout' | 'wholeTimeout';
+  /**
+   * The waits between attempts to connect: up to `randomMs` before each attempt, and a backoff of `afterRound` after
+   * each `round` of the servers.
+   */
   reconnect: {
     /** A random wait of up to this much comes before every dial, once a server has taken a connection. */
     randomMs: number;
@@ -24,13 +31,13 @@ export interface ClientBehaviour {
     /** The wait after a round: `firstMs`, times `factor` after each further one up to `mostMs`, give or take `spread`. */
     afterRound: { firstMs: number; factor: number; spread: number; mostMs: number };
   };
-  /** What happens to requests made while disconnected: they fail with each failed attempt, or they wait. */
+  /** Whether a request that is made while disconnected fails when the next attempt to connect does, or waits. */
   queued: 'failWithAttempt' | 'waitForConnection';
   /** Whether watches are restored on the next connection, with any missed events, or lost with the old one. */
   watches: 'setAgain' | 'forgotten';
   /**
-   * Whether the client itself declares its session expired, and when: after `share` of the session timeout since it last
-   * heard from a server, or since it was suspended. Null: it leaves that to the ensemble.
+   * When the client itself treats its session as expired: after `share` of the session timeout, counted `since` it last
+   * `heard` from a server or became `suspended`. With `null`, it waits for a server to say so.
    */
   givesUp: {
     share: number;
@@ -40,7 +47,7 @@ export interface ClientBehaviour {
     /** Whether it waits indefinitely for its first session. */
     waitsForFirst?: boolean;
   } | null;
-  /** Whether it opens a new session by itself after one has expired. */
+  /** Whether the client opens a new session after one has expired. */
   afterExpiry: 'ends' | 'opensAnother';
 }
 
@@ -142,16 +149,36 @@ const kazoo28: ClientBehaviour = {
  */
 const kazoo211: ClientBehaviour = { ...kazoo28, ping: { ...kazoo28.ping, since: 'sent' } };
 
+/**
+ * Settings for the option `behaviour`, which make the client act like another library when it can't reach ZooKeeper.
+ * They are modelled on ZooKeeper's `ClientCnxn`, Curator's `ConnectionStateManager` and kazoo's `ConnectionHandler`.
+ * @see docs/client/sessions.md#behave-like-another-library
+ */
 export const clientPresets = {
+  /** The default, like the Java client up to 3.9.2. It waits for a server to say that the session has expired. */
   zooKeeper38,
+  /** Like the Java client 3.9.3, which gives up after a silence of 4/3 of the session timeout. */
   zooKeeper393,
+  /** Like the Java client from 3.9.4, which does the same, but only once it has had a session. */
   zooKeeper394,
+  /**
+   * Like Curator up to 5.8, which gives up one session timeout after it became `suspended`, and opens a new session.
+   */
   curator5,
+  /** Like Curator 5.9, which also gives up after a silence of 4/3 of the timeout, if that comes first. */
   curator59,
+  /**
+   * Like kazoo 2.8, which never gives up, but opens a new session after an expiry. It forgets its watches when it
+   * reconnects, and its requests wait for a connection. It notices a silent server only when a heartbeat goes
+   * unanswered, and any message that it sends or receives postpones the next heartbeat. So a busy client doesn't notice
+   * the silence.
+   */
   kazoo28,
+  /** Like kazoo from 2.9, where only sending a message postpones the next heartbeat. */
   kazoo211,
 } satisfies Record<string, ClientBehaviour>;
 
+/** The name of one of {@link clientPresets}, such as `'curator5'`. */
 export type ClientPreset = keyof typeof clientPresets;
 
 export function pingIntervalMs({ ping }: ClientBehaviour, timeoutMs: number, draw: number): number {

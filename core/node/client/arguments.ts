@@ -75,7 +75,9 @@ export function validAcl(acl: unknown): RequestedAcl[] {
   });
 }
 
-/** A znode's data. Text is stored as UTF-8, anything else as its bytes. Null differs from empty, and comes back as null. */
+/**
+ * What you can write to a znode. A string is stored as UTF-8. `null` differs from empty data, and comes back as `null`.
+ */
 export type Data = string | ArrayBufferView | ArrayBufferLike | null;
 
 export function isData(data: unknown): data is Data {
@@ -97,7 +99,15 @@ export function base64(data: Data): string | null {
   return buffer.toString('base64');
 }
 
-/** One operation of a multi, with its data unencoded. */
+/**
+ * One step of {@link ZooKeeper.multi}. Only `acl` is optional, and a `version` of -1 matches any.
+ *
+ * - `{ op: 'create' | 'create2', path, data, mode, acl }`
+ * - `{ op: 'createTTL', path, data, mode, ttlMs, acl }`
+ * - `{ op: 'setData', path, data, version }`
+ * - `{ op: 'delete', path, version }`
+ * - `{ op: 'check', path, version }` changes nothing, but fails if the znode has another version.
+ */
 export type Operation = MultiOp extends infer O
   ? O extends { data: unknown }
     ? Omit<O, 'data'> & { data: Data }

@@ -5,7 +5,10 @@ import type { LeaseMonitor } from './lease-monitor.ts';
 import type { SessionNotice } from './listeners.ts';
 import type { SubmitRequest } from './requests.ts';
 
-/** A top-level state of the session machine. */
+/**
+ * The values of {@link ZooKeeper.state}.
+ * @see docs/client/sessions.md#listen-for-changes
+ */
 export type SessionState = 'connecting' | 'connected' | 'suspended' | 'closing' | 'expired' | 'authFailed' | 'closed';
 
 export interface SessionDriver {

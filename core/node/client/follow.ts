@@ -6,7 +6,7 @@ import type { ClientSession } from './session.ts';
 import type { WatchedEvent } from './listeners.ts';
 import type { ZooKeeperError } from './zookeeper-error.ts';
 
-/** What a znode held when it was read. */
+/** What the listener of {@link ZooKeeper.follow} gets while the znode exists. */
 export interface Znode {
   data: Buffer | null;
   stat: Stat;
@@ -14,13 +14,14 @@ export interface Znode {
 
 export interface Follow {
   /**
-   * Calls the listener with what a znode holds: now, and after each change; with null while there is no such znode. It
-   * continues across broken connections, and in a new session after an expiry. Several changes in quick succession may
-   * be reported as one, the latest.
+   * Calls a listener with a znode's value, now and after each change. Several quick changes may be reported as one, the
+   * latest. Following continues after a reconnection, and in a new session if the client opens one. The call rejects if
+   * the first read fails, for example with `NoAuth`.
    *
-   * @param ended is called with the reason it can't continue, such as SessionExpired; without it, a process warning is
-   * emitted. `close()` ends it silently.
-   * @returns once the listener has been called for the first time: a function that stops following.
+   * @param listener Gets `null` while the znode doesn't exist.
+   * @param ended Gets the error if following has to stop, such as `SessionExpired`. Without it, the client emits a
+   * process warning. `close()` stops following without an error.
+   * @returns a function that stops following, once the listener has had its first value.
    */
   follow(
     path: string,

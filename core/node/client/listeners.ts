@@ -6,11 +6,28 @@ export const sessionEventNames = ['connected', 'suspended', 'expired', 'authFail
 
 type EventName = (typeof sessionEventNames)[number];
 
-/** Session events and watch notifications. */
-export type SessionEvents = {
+/** The session machine's effects, without their bookkeeping. `SessionEvents` spells them out for users. */
+type MachineEvents = {
   [K in EventName]: Omit<Extract<SessionEffect, { type: K }>, 'type' | 'watchers' | 'unwatched'>;
 };
 
+/** The events of {@link ZooKeeper.on}, and what each one passes to its listener. */
+export interface SessionEvents extends MachineEvents {
+  /** The client has a connection, and no reason to doubt its session. */
+  connected: { sessionId: string; timeoutMs: number };
+  /** The session may have expired. */
+  suspended: object;
+  /** The session is over, either because a server said so or because the client gave up by its own clock. */
+  expired: { by: 'ensemble' | 'clock' };
+  /** The ensemble rejected the credentials, or requires a login. The session is over. */
+  authFailed: { error: 'AuthFailed' | 'SessionClosedRequireSaslAuth' };
+  /** `close()` has finished. */
+  closed: object;
+  /** One of the client's watches has fired. */
+  notified: { event: WatchEventType; path: string };
+}
+
+/** A listener for {@link ZooKeeper.on}. */
 export type SessionListener<K extends keyof SessionEvents> = (event: SessionEvents[K]) => void;
 
 export type SessionNotice = Extract<SessionEffect, { type: Exclude<EventName, 'notified'> }>;
@@ -88,14 +105,20 @@ export function sessionListeners(isInDoubt: () => boolean = () => false) {
   };
 }
 
-/** What changed. */
+/** The change that fired a watch. */
 export interface WatchedEvent {
+  /** `NodeCreated`, `NodeDeleted`, `NodeDataChanged` or `NodeChildrenChanged`. */
   type: WatchEventType;
+  /** The znode that changed. */
   path: string;
-  /** The session's state. Watchers only get events from the servers, so it is always `connected`. */
+  /** Always `connected`, because a watcher gets events only from a server. */
   state: 'connected';
 }
 
+/**
+ * A function that is called when a watch fires. Unlike in the Java client and kazoo, a watcher gets no `None` events
+ * about the connection, so use {@link ZooKeeper.on} for those.
+ */
 export type Watcher = (event: WatchedEvent) => void;
 
 interface Entry {

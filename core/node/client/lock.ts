@@ -19,34 +19,56 @@ import type { RecipeSession } from './session.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 /**
- * `doubtful`: another client may already have the lock, because the session is suspended or unconfirmed, or because its library doesn't
- * wait for ours.
+ * The state of a {@link Lock}.
+ *
+ * - `held`: the client has no reason to doubt the lock.
+ * - `doubtful`: another client may have the lock, because the session is suspended, or because an incompatible lock has
+ *   appeared on the path. The lock is `held` again if a suspended session survives.
+ * - `lost`: the session has ended, or somebody deleted the lock's znode.
+ * - `released`: you have called `release()`.
  */
 export type LockState = 'held' | 'doubtful' | 'lost' | 'released';
 
+/**
+ * A lock that you have acquired.
+ * @see docs/client/locks.md#stop-a-late-write
+ */
 export interface Lock extends AsyncDisposable {
-  /** The fencing token: greater than that of everyone who got the lock before. */
+  /**
+   * The fencing token, which is greater than every earlier holder's. Tokens are transaction ids, so they skip numbers,
+   * and start lower again if the ensemble loses its data.
+   */
   readonly token: number;
-  /** Checks the clock, as `ZooKeeper.state` does. After `doubtful` it can be `held` again. */
+  /** The current {@link LockState}. Reading it checks the clock, so it notices a freeze that has just ended. */
   readonly state: LockState;
-  /** Aborts when the lock becomes doubtful, lost or released. Reading `aborted` checks the clock. */
+  /**
+   * Aborts when the lock stops being `held`, and stays aborted even if the lock becomes `held` again. Reading the
+   * signal checks the clock too.
+   */
   readonly signal: AbortSignal;
-  /** Resolves when the ensemble has confirmed it, or the session has ended. If it is refused, warns and keeps trying. */
+  /**
+   * Releases the lock, and resolves when the ensemble has confirmed that or the session is over. If the ensemble
+   * refuses, the client warns, resolves, and keeps trying. `await using` calls it for you.
+   */
   release(): Promise<void>;
 }
 
+/** The options of `lock`, `readLock`, `semaphore` and `lead`. */
 export interface LockOptions {
-  /** Stops waiting when it aborts. A lock that is already held stays held. */
+  /**
+   * When it aborts, the client leaves the queue, and the call rejects with the signal's reason. A lock that is already
+   * held stays held, but a leader's work is told to stop.
+   */
   signal?: AbortSignal | undefined;
-  /** For every znode that the call creates, including missing parents. By default, anyone may do anything. */
+  /** The ACL of every znode that the call creates, including missing parents. By default, anyone may do anything. */
   acl?: Acl[] | undefined;
 }
 
-/** The period during which a client believes that it leads. */
+/** What {@link ZooKeeper.lead} passes to your function. */
 export interface Term {
-  /** The epoch: a fencing token, greater than that of every leader before. */
+  /** A fencing token, which is greater than every earlier leader's. */
   token: number;
-  /** Aborts as soon as another client may lead. Reading `aborted` checks the clock. */
+  /** Aborts as soon as another client may lead. Reading it checks the clock. */
   signal: AbortSignal;
 }
 

@@ -33,48 +33,92 @@ import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
 
 export type { Data, Operation };
 
+/** The options of {@link ZooKeeper.create} and {@link ZooKeeper.create2}. */
 export interface CreateOptions {
-  /** Persistent unless given. */
+  /**
+   * A {@link CreateMode}.
+   * @default `persistent`
+   */
   mode?: Exclude<CreateMode, number>;
-  /** By default, anyone may do anything. */
+  /** The znode's ACL. By default, anyone may do anything, because a znode doesn't inherit its parent's ACL. */
   acl?: Acl[];
-  /** For the modes that end in `WithTtl`. Servers accept those only with `zookeeper.extendedTypesEnabled=true`. */
+  /** The time to live, for the modes that end in `WithTtl`. */
   ttlMs?: number;
 }
 
 /**
- * Each fails with a ZooKeeperError. Version -1 matches any version. A watcher is a function that is called when its
- * watch fires, and only then: `ZooKeeper.on` reports session events.
+ * The methods of a client that each send one request. They reject with a {@link ZooKeeperError}. Any of them can fail
+ * with `BadArguments`, `NoAuth`, `ConnectionLoss` or `SessionExpired`, and with `Unimplemented` on a server that is too
+ * old. Those that need an existing znode fail with `NoNode` if it is missing, and then set no watch.
+ *
+ * If you pass a `version`, the call fails with `BadVersion` unless the znode has that version. The default, -1, matches
+ * any.
  */
 export interface Operations {
-  /** @returns the path, with its sequence number if the mode is sequential. */
+  /**
+   * Creates a znode, and resolves to its path, to which a sequential mode adds a number. The call rejects with
+   * `NodeExists` if the path is taken, `NoNode` if the parent is missing, and `NoChildrenForEphemerals` if the parent
+   * is ephemeral.
+   */
   create(path: string, data?: Data, options?: CreateOptions): Promise<string>;
-  /** Like create, but also returns the new znode's stat, whose czxid is a fencing token. */
+  /** Does the same as `create`, but also returns the new znode's stat, whose `czxid` can serve as a fencing token. */
   create2(path: string, data?: Data, options?: CreateOptions): Promise<{ path: string; stat: Stat }>;
+  /** Deletes a znode. The call rejects with `NotEmpty` if the znode has children. */
   delete(path: string, version?: number): Promise<void>;
-  /** @returns null if the znode doesn't exist. */
+  /**
+   * Resolves to a znode's stat, or to `null` if it doesn't exist. The watcher fires once, when the znode is created,
+   * changed or deleted.
+   */
   exists(path: string, watcher?: Watcher): Promise<Stat | null>;
+  /** Reads a znode's data and stat. The watcher fires once, when the znode is changed or deleted. */
   getData(path: string, watcher?: Watcher): Promise<{ data: Buffer | null; stat: Stat }>;
+  /** Replaces a znode's data, and resolves to its new stat. */
   setData(path: string, data: Data, version?: number): Promise<Stat>;
+  /**
+   * Lists the names of a znode's children, in no particular order. The watcher fires once, when a child is added or
+   * removed, or the znode is deleted.
+   */
   getChildren(path: string, watcher?: Watcher): Promise<string[]>;
+  /** Does the same as `getChildren`, but also returns the parent's stat. */
   getChildren2(path: string, watcher?: Watcher): Promise<{ children: string[]; stat: Stat }>;
+  /** Reads a znode's ACL and stat. */
   getAcl(path: string): Promise<{ acl: Acl[]; stat: Stat }>;
-  /** @param version of the ACL. */
+  /**
+   * Replaces a znode's ACL, and resolves to its stat. The znode's children keep their own ACLs. `version` is compared
+   * with `stat.aversion`, and an invalid ACL fails with `InvalidACL`.
+   */
   setAcl(path: string, acl: Acl[], version?: number): Promise<Stat>;
-  /** Resolves when this server has caught up with the leader. A read after that is nearly always no older than the call. */
+  /**
+   * Waits for the connected server to catch up with the ensemble's leader. The next read can still be stale.
+   * @see docs/client/data.md#read-another-clients-write
+   */
   sync(path: string): Promise<void>;
-  /** All or nothing; the error says which operation failed. */
+  /**
+   * Applies all of the operations as one transaction, or none of them. If one fails, the call rejects with that
+   * operation's error, which has all the `results`.
+   */
   multi(operations: readonly Operation[]): Promise<MultiResult[]>;
-  /** Authenticates this client on every connection from now on. For digest, pass `name:password`. */
+  /**
+   * Adds credentials to this connection and all later ones. For the scheme `digest`, pass `name:password`. If the
+   * server refuses them, the call rejects with `AuthFailed`, and the session is over. A wrong `digest` password isn't
+   * refused here: later requests fail with `NoAuth`.
+   */
   addAuth(scheme: string, auth: Data): Promise<void>;
-  /** A persistent watch, on this znode alone or on its descendants too. */
+  /**
+   * Sets a watch that keeps firing until you remove it or the session ends. The znode needn't exist yet. The watch
+   * doesn't report changes that happened while the client was disconnected.
+   */
   addWatch(path: string, mode: WatchMode, watcher: Watcher): Promise<void>;
-  /** Removes every watch of this client on the path. */
+  /**
+   * Removes this client's watches on a path: all of them, unless you give a `table`. The call rejects with `NoWatcher`
+   * if there are none.
+   */
   removeWatches(path: string, table?: WatchTable): Promise<void>;
-  /** The paths of this session's ephemerals that start with the prefix. */
+  /** Lists the paths of this session's ephemeral znodes, or only those that start with `prefix`. */
   getEphemerals(prefix?: string): Promise<string[]>;
-  /** The number of descendants. */
+  /** Counts a znode's descendants, at any depth. */
   getAllChildrenNumber(path: string): Promise<number>;
+  /** Lists the identities that the server knows this client by. */
   whoAmI(): Promise<ClientInfo[]>;
 }
 

@@ -9,32 +9,65 @@ import type { TlsOptions } from '../wire/tls.ts';
 import { base64, type Data, isData } from './arguments.ts';
 import { requestLimit } from './requests.ts';
 
+/** The options of {@link connect}. */
 export interface ClientOptions {
-  /** What faults (`expire ana`), `zootrope who --data` and `zootrope open` call this client: one word. */
+  /**
+   * What to call this client in a test's faults (`expire ana`) and in pictures. The name is also the data of the
+   * client's lock znodes. It has up to 40 letters, digits and `._:@-`, and begins with a letter or a digit. Avoid names
+   * that already mean something in a fault, such as `server-1`, `client-2` and `them`. ZooKeeper's protocol has no
+   * field for a name, so on each connection the client asks whether `/zootrope-client-name=NAME` exists, and a
+   * simulated ensemble reads the name from that request.
+   */
   name?: string;
-  /** The session timeout to ask for, 10 s by default. The ensemble may grant another: see `ZooKeeper.timeoutMs`. */
+  /**
+   * The session timeout to ask for. {@link ZooKeeper.timeoutMs} is the one that the server granted.
+   * @default 10,000
+   */
   timeoutMs?: number;
-  /** How long to wait for the first connection; by default as long as `timeoutMs`. */
+  /**
+   * How long `connect` keeps trying. Finding out why it failed can take 2 s more.
+   * @default `timeoutMs`
+   */
   connectWithinMs?: number;
-  /** How long `close()` waits for the ensemble to confirm, 2 s by default. */
+  /**
+   * How long {@link ZooKeeper.close} waits for the ensemble to confirm.
+   * @default 2,000
+   */
   closeWithinMs?: number;
-  /** Connects with TLS, and verifies each server's certificate and name. `true` trusts Node's certificate authorities. */
+  /**
+   * Encrypts the connection, and verifies each server's certificate and name. `true` trusts Node's certificate
+   * authorities, and sends no client certificate.
+   * @default `false`
+   */
   tls?: boolean | TlsOptions;
-  /** Credentials to present on every connection; for the scheme `digest`, `name:password`. */
+  /** Credentials to present on every connection, such as `[{ scheme: 'digest', auth: 'name:password' }]`. */
   auth?: readonly { scheme: string; auth: Data }[];
   /**
-   * The largest request to send: the servers' `jute.maxbuffer`, by default ZooKeeper's own, 1 MB. A larger one fails at
-   * once; sending it would cost the connection.
+   * The largest request to send. Set it to your servers' `jute.maxbuffer`. A larger request fails with
+   * `MarshallingError` without being sent, because the server would close the connection.
+   * @default 1,048,575, as in ZooKeeper
    */
   maxRequestBytes?: number;
-  /** Which client library to behave like: one of `clientPresets`, by default `zooKeeper38`. */
+  /**
+   * Which client library to behave like: one of {@link clientPresets}, or an object with all the fields of one.
+   * @default `clientPresets.zooKeeper38`
+   */
   behaviour?: ClientBehaviour;
   /**
-   * Whether to confirm the session with a quorum while holding or waiting for something, at the cost of one small write
-   * every third of the timeout. On by default, with every preset.
+   * Whether to confirm the session with a majority of the servers while the client holds or waits for something.
+   * @default `true`, with every preset
+   * @see docs/client/sessions.md#notice-a-server-that-is-cut-off
    */
   probeQuorum?: boolean;
-  /** A file that is kept up to date with a trace of this session, for the debugger, `figure`, `check` and `open`. */
+  /**
+   * A file in which to record the session, its locks, and the process's retries and breakers. The client replaces the
+   * file in the background, soon after a session or a lock changes its state, and otherwise about once a second while
+   * there are new steps. The trace is complete when `close()` resolves or the process exits, and a process that is
+   * killed leaves a valid trace up to the latest update. An earlier `ana.ndjson` is renamed to `ana.1.ndjson`, or to
+   * the next free number. Clients in one process may share a file. `connect` rejects if the file can't be created, but
+   * a later failure to write is only a warning.
+   * @see docs/watch.md#record-without-watch
+   */
   trace?: string;
 }
 

@@ -13,33 +13,56 @@ import type { ClientSession, RecipeSession } from './session.ts';
 import type { ZooKeeperError } from './zookeeper-error.ts';
 
 /**
- * The lessons' machines, running on this client's session. Contenders are served in the order they asked. Missing parts
- * of a path are created. A call that gives up fails with the `signal`'s reason or with a ZooKeeperError.
+ * The methods of a client that coordinate processes. Each creates any znodes that are missing from its path, including
+ * the chroot.
+ * @see docs/client/errors.md#errors-inside-locks-and-other-recipes
  */
 export interface Recipes {
   /**
-   * Excludes everyone else who locks this path with this client or with kazoo's `Lock`, within one client as well.
-   * Fails if the path is used by another library's lock that it doesn't exclude, such as Curator's `InterProcessMutex`:
-   * for that, use a `semaphore` with one permit.
+   * Waits for an exclusive lock. Locks are granted in the order requested, and aren't re-entrant. The call rejects
+   * with:
+   *
+   * - the reason of your `signal`, if that aborts while you wait;
+   * - `SessionExpired`, if the session ends while you wait;
+   * - `BadArguments`, if an option is unknown or invalid, or the path has another library's incompatible lock;
+   * - `BadArguments`, if the path's sequence numbers are used up, which takes 2³¹ − 1 acquisitions. Delete the path's
+   *   znode once it is empty, unless the server has done so;
+   * - the error of a request that the server refuses, such as `NoAuth`.
+   *
+   * @see docs/client/locks.md
    */
   lock(path: string, options?: LockOptions): Promise<Lock>;
-  /** Excludes clients that `lock` this path, but not other readers. */
+  /**
+   * Waits for a shared lock. Any number of readers can hold it while nobody holds `lock` or `semaphore` on the same
+   * path. The call rejects as {@link ZooKeeper.lock} does.
+   */
   readLock(path: string, options?: LockOptions): Promise<Lock>;
   /**
-   * Allows as many holders at a time as there are permits. If clients pass different numbers, a caller obeys the
-   * smallest among itself and those ahead of it. Shares permits with Curator's `InterProcessSemaphore` and
-   * `InterProcessMutex`, but fails alongside `InterProcessSemaphoreV2` or kazoo's `Semaphore`.
+   * Waits for one of `permits` places. If a caller ahead of you in the queue passed fewer permits, that smaller limit
+   * applies to you too, so a raised limit takes effect once the holders with the old limit have left. A `lock` or
+   * `readLock` on the same path counts as a limit of one.
+   *
+   * The call rejects as {@link ZooKeeper.lock} does, and with a `TypeError` unless `permits` is a positive whole
+   * number.
    */
   semaphore(path: string, permits: number, options?: LockOptions): Promise<Lock>;
   /**
-   * Runs the work as the only leader on this path, including among users of kazoo's `Election`. Work that was told to
-   * stop is restarted if this client turns out to still lead, or leads again, in this session or another. Settles as
-   * the work does, or fails if the session ends and no other follows.
+   * Joins an election, and runs `work` when this client becomes the leader. The call settles as `work` does, and the
+   * next client then leads. If the signal of `work` aborts, its result is ignored, and it runs again when the client is
+   * sure to lead.
+   *
+   * The call rejects as {@link ZooKeeper.lock} does, even while you lead, but only after `work` has returned. If the
+   * client opens a new session after an expiry, it rejoins the election instead of rejecting.
+   *
+   * @see docs/client/locks.md#elect-a-leader
    */
   lead<T>(path: string, work: (term: Term) => T | Promise<T>, options?: LockOptions): Promise<T>;
   /**
-   * Keeps an ephemeral znode at the path, re-creating it in each new session, until it is withdrawn or the client
-   * closes. Resolves once it is first created; another session's znode at that path has to go first.
+   * Keeps an ephemeral znode at the path until you withdraw it or close the client. If another session's znode is
+   * there, the call waits for it to disappear. The call rejects if the session ends first, or if the server refuses to
+   * create the znode.
+   *
+   * @see docs/client/locks.md#register-a-service
    */
   register(path: string, data?: Data, options?: Pick<LockOptions, 'acl'>): Promise<Registration>;
 }

@@ -3,8 +3,12 @@ import { base64, type Data } from './arguments.ts';
 import type { RecipeStep } from './driver.ts';
 import type { RecipeSession } from './session.ts';
 
+/** What {@link ZooKeeper.register} resolves to. */
 export interface Registration extends AsyncDisposable {
-  /** Deletes the znode. Resolves when the ensemble has confirmed it, or the session has ended. If it is refused, warns and keeps trying. */
+  /**
+   * Deletes the znode, and stops recreating it. It resolves as a lock's `release()` does, and `await using` calls it
+   * for you.
+   */
   withdraw(): Promise<void>;
 }
 

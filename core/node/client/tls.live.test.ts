@@ -64,7 +64,7 @@ describe('TLS', needs(javaZooKeeper, findOpenSsl()), () => {
   });
 
   test('the manual’s example connects with the built client', async () => {
-    const { code } = readPage('docs/client/tls.md').blocks.find(({ marks }) => marks['title'] === 'secure.js')!;
+    const { code } = readPage('docs/client/connect.md').blocks.find(({ marks }) => marks['title'] === 'secure.js')!;
     const built = new URL('../../../dist/core/node/client.js', import.meta.url).href;
     writeFileSync(join(folder, 'secure.mjs'), code.replace('zootrope/client', built).replace('localhost:2281', secure));
     const { stdout } = await promisify(execFile)(process.execPath, ['secure.mjs'], { cwd: folder });

@@ -2,14 +2,18 @@ import { type ErrorName, errors } from '../../zk/errors.ts';
 import type { MultiResult, Request } from '../../zk/messages.ts';
 import { parentOf, rootPath } from '../../zk/paths.ts';
 
-/** Why a request failed: `name` says how, `definite` whether it certainly did not happen. */
+/**
+ * The error with which a request fails.
+ * @see docs/client/errors.md
+ */
 export class ZooKeeperError extends Error {
+  /** ZooKeeper's name for the error, such as `NoNode`. */
   override readonly name: ErrorName;
-  /** ZooKeeper's number for it, such as -101. */
+  /** ZooKeeper's number for the error, such as -101. */
   readonly code: number;
-  /** False when the request was sent and its outcome is unknown, as after ConnectionLoss: check before you retry. */
+  /** `true` if the request certainly had no effect. If it is `false`, find out what happened before you retry. */
   readonly definite: boolean;
-  /** For a multi: the result of each operation. */
+  /** The result of each operation, if a `multi` failed. */
   readonly results?: readonly MultiResult[];
 
   /**

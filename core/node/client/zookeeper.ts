@@ -6,19 +6,36 @@ import { clientOperations, type Operations } from './operations.ts';
 import { clientRecipes, type CreateChroot, type Recipes } from './recipes.ts';
 import type { ClientSession } from './session.ts';
 
+/** The client that {@link connect} resolves to. */
 export interface ZooKeeper extends Operations, Recipes, Follow {
-  /** Checks the clock, so it notices a freeze. While the client holds something, it also notices a server that is cut off. */
+  /**
+   * The session's current state. Reading it checks the clock, so it is `suspended` right after a freeze that lasted a
+   * session timeout. It notices a server that is cut off only while the client sends quorum probes.
+   */
   readonly state: SessionState;
-  /** Such as `0x100000a1b2c0000`; `0x0` without a session. */
+  /**
+   * The session's id, such as `0x100000a1b2c0000`, or `0x0` if there is no session. The id changes if the client opens
+   * a new session after an expiry.
+   */
   readonly sessionId: string;
-  /** The session timeout in force. */
+  /** The session timeout that the server granted, which may differ from the one that you asked for. */
   readonly timeoutMs: number;
-  /** Listens to session events. @returns a function that stops listening. */
+  /**
+   * Listens to one of the {@link SessionEvents}. The first `connected` comes before `connect` resolves, so a listener
+   * hears only later ones.
+   *
+   * @returns a function that stops listening.
+   * @throws {TypeError} for an unknown event, or a listener that isn't a function.
+   */
   on<K extends keyof SessionEvents>(type: K, listener: SessionListener<K>): () => void;
   /**
-   * Ends the session, and with it its ephemerals. Resolves when the ensemble has confirmed, or after `closeWithinMs`; in that
-   * case the ensemble ends the session itself when its timeout has passed. A leader's work is told to stop, and keeps
-   * the leadership until it has stopped.
+   * Ends the session. ZooKeeper deletes the session's ephemeral znodes, which releases its locks. The promise resolves
+   * when the ensemble has confirmed that, or else after `closeWithinMs`, in which case the znodes stay until the
+   * session expires.
+   *
+   * If the work of {@link ZooKeeper.lead} is running, its signal aborts, and `close` waits up to `closeWithinMs` more
+   * for it to stop. Work that takes longer keeps the leadership until it ends, although the client is `closed`. The
+   * other ephemeral znodes are deleted meanwhile, unless the server is older than 3.6.
    */
   close(): Promise<void>;
 }

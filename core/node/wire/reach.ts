@@ -3,8 +3,13 @@ import { diagnose, type FailedAttempt } from './no-session.ts';
 import { hostPort, perAddress, type ServerAddress } from './servers.ts';
 import { dial } from './zk-connection.ts';
 
-/** The ensemble cannot be used: no server answers like a ZooKeeper, or it denies our requests. */
+/**
+ * The error for an ensemble that can't be used. {@link connect} rejects with it if no server grants a session, and its
+ * message gives a reason for each server. It isn't a {@link ZooKeeperError}, and has no `code` or `definite`.
+ * @see docs/client/connect.md#fix-a-failed-connection
+ */
 export class Unreachable extends Error {
+  /** Always `Unreachable`. */
   override name = 'Unreachable';
 }
 

@@ -21,7 +21,14 @@ const optionNames = [
   'rejectUnauthorized',
 ] as const;
 
-/** As for Node's `tls.connect`. Certificates and keys are the contents of files, not their names. */
+/**
+ * The fields of the option `tls`: `ca`, `cert`, `key`, `pfx`, `passphrase`, `crl`, `allowPartialTrustChain`, `ciphers`,
+ * `minVersion`, `maxVersion`, `servername`, `checkServerIdentity` and `rejectUnauthorized`. They work as in Node's
+ * `tls.connect`, so certificates and keys are the contents of files, not their names.
+ *
+ * Unlike in Node, an intermediate authority in `ca` is trusted without its root, unless you set
+ * `allowPartialTrustChain: false`. `rejectUnauthorized: false` works, but lets anyone pose as the server.
+ */
 export type TlsOptions = Pick<ConnectionOptions, (typeof optionNames)[number]>;
 
 /**
