@@ -12,7 +12,17 @@ interface Node extends BlockNode {
   data?: object;
 }
 
-/** Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for remark and what is built on it: `remarkPlugins: [zootrope]`. */
+/**
+ * The plugin for remark and the tools that are built on it, such as MDX, Docusaurus, and Astro before version 7. It is the module's
+ * default export.
+ *
+ * @example
+ * ```js
+ * import zootrope from 'zootrope/remark';
+ *
+ * export const docs = { remarkPlugins: [[zootrope, { seeds: 50 }]] };
+ * ```
+ */
 export default function zootrope(options?: FenceOptions) {
   return (tree: object, { path = 'page', data = {} }: { path?: string | undefined; data?: object }): void => {
     // Docusaurus names its compiler.

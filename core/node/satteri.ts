@@ -22,7 +22,17 @@ interface FigureNode {
   data: Record<string, unknown>;
 }
 
-/** Draws the fences named `zootrope`, `js zootrope` or `ts zootrope`, for Sätteri, Astro 7’s Markdown processor: `mdastPlugins: [zootrope()]`. */
+/**
+ * Makes the plugin for Sätteri, the Markdown processor of Astro 7. It is the module's default export, and unlike the other two plugins,
+ * you call it yourself.
+ *
+ * @example
+ * ```js
+ * import zootrope from 'zootrope/satteri';
+ *
+ * export const options = { mdastPlugins: [zootrope({ seeds: 50 })] };
+ * ```
+ */
 export default function zootrope(options?: FenceOptions) {
   function visit(node: object, context: Context): FigureNode | undefined {
     const page = context.fileURL ? fileURLToPath(context.fileURL) : 'page';

@@ -33,7 +33,7 @@ function ordersOf(args: string[]): { chosen: Case[]; times: number; records: boo
     positionals.includes(trial[key]) || !cases.some((other) => positionals.includes(other[key]));
   const chosen = cases.filter((trial) => isChosen(trial, 'client') && isChosen(trial, 'trouble'));
   if (chosen.length === 0)
-    throw new Error(`"${positionals.join(' ')}" can't be run here: see docs/fidelity/lock-services.md`);
+    throw new Error(`"${positionals.join(' ')}" can't be run here: see docs/fidelity/others.md`);
   return { chosen, times, records: values.record === true };
 }
 

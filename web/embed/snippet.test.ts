@@ -32,6 +32,6 @@ test('the picture in it needs no style, which the page around may forbid', () =>
 });
 
 test('the manual’s frame has a size, without which a browser crops it to 300 × 150', () => {
-  const manual = readFileSync(new URL('../../docs/embedding/frame.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../docs/embed/lessons.md', import.meta.url), 'utf8');
   expect(manual).toMatch(/<iframe[^>]*width="100%"\s+height="520"/);
 });

@@ -32,7 +32,7 @@ test('these versions span the range, whose start the manual names', () => {
   const [oldest = '', newest = ''] = ends.map((end) => manifestIn(end).version);
   expect(ours.dependencies['xstate']).toBe(`^${oldest}`);
   expect(satisfies(newest, `^${oldest}`) && gte(newest, manifestIn('node_modules/xstate').version)).toBe(true);
-  expect(readFileSync(join(root, 'docs/promises.md'), 'utf8')).toContain(`^${oldest}`);
+  expect(readFileSync(join(root, 'docs/compatibility.md'), 'utf8')).toContain(`^${oldest}`);
 });
 
 describe.each(ends)('%s', (end) => {

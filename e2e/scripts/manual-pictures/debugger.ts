@@ -1,4 +1,4 @@
-/** Takes the screenshots of the debugger in docs/lessons, by following those guides. */
+/** Takes the screenshots of the debugger in docs/lessons/debugger.md, by following that guide. */
 import { writeFileSync } from 'node:fs';
 import { expect } from 'playwright/test';
 import { withSite } from '../bench/site.ts';

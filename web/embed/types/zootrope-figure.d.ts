@@ -1,4 +1,4 @@
-/** The attributes of `<zootrope-figure>`. See docs/reference/element.md. */
+/** The attributes of `<zootrope-figure>`. See docs/embed/element.md. */
 export interface ZootropeFigureAttributes {
   /** Absent when the element's content describes a run in sentences. */
   lesson?: string;
