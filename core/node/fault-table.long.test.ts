@@ -1,4 +1,4 @@
-/** Tries every cell of the table in docs/reference/faults.md. */
+/** Tries every cell of the table in docs/faults.md. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { actionForms } from '../authoring/language/parse/actions.ts';
@@ -28,9 +28,9 @@ import {
 } from './fixtures/fault-places.ts';
 import { probes, type Probe } from './fixtures/fault-probes.ts';
 
-const page = readFileSync('docs/reference/faults.md', 'utf8');
+const page = readFileSync('docs/faults.md', 'utf8');
 
-const [[, ...columns] = [], , ...rows] = /^(?:\|.*\n)+/m
+const [[, ...columns] = [], , ...rows] = /^\| fault .*\n(?:\|.*\n)+/m
   .exec(page)![0]
   .trim()
   .split('\n')
@@ -56,13 +56,13 @@ function cellFor(...outcomes: Outcome[]): string {
 async function lessonCell(probe: Probe): Promise<string> {
   const sentence = await inLesson(`500 ms: ${probe.sentence}`, probe);
   const link = probe.link === undefined ? sentence : await inLesson(probe.link, probe);
-  return link === 'happens' && sentence !== 'happens' ? 'link' : cellFor(sentence, link);
+  return link === 'happens' && sentence !== 'happens' ? 'short' : cellFor(sentence, link);
 }
 
 /** Each finds the cells of its column. */
 const places: Record<string, () => Promise<string[]>> = {
-  text: () => Promise.resolve(all.map((probe) => cellFor(inText(probe)))),
-  'text --on': async () => (await inRealTexts(all)).map((outcome) => cellFor(outcome)),
+  scenario: () => Promise.resolve(all.map((probe) => cellFor(inText(probe)))),
+  'scenario --on': async () => (await inRealTexts(all)).map((outcome) => cellFor(outcome)),
   design: () => oneByOne(({ call }) => inDesign(call).then(cellFor)),
   async 'design --on'() {
     const on = await ownServer();
@@ -122,7 +122,7 @@ test('the table has every fault of the catalogue, for each of its targets', () =
 test('the table has every fault of a design', () => {
   const types = readFileSync('core/authoring/design/types/zootrope-design.d.ts', 'utf8');
   // `startAt` and `seed` return nothing: they vary a run, but break nothing.
-  const names = /interface Faults \{[^}]+/.exec(types)![0].match(/\w+(?=\(.*\): Promise)/g)!;
+  const names = /interface Faults \{[^]+?^ {2}\}/m.exec(types)![0].match(/\w+(?=\(.*\): Promise)/g)!;
   const calls = all.map(({ call }) => call.split('(')[0]);
   expect(names.filter((name) => !calls.includes(`fault.${name}`))).toEqual([]);
 });

@@ -1,15 +1,24 @@
 // The globals of a design, for editors: /// <reference types="zootrope/design" />
+// docs/api/design.md is generated from these comments. The site's editor shows the first paragraph of each, as plain text.
 
 declare namespace ZootropeDesign {
   // oxlint-disable-next-line typescript/no-explicit-any -- plain JavaScript has no annotations to narrow `unknown` with
   type Value = any;
 
-  /** Milliseconds, or text such as `'200ms'`, `'3s'`, `'10min'` or `'24h'`. */
+  /**
+   * A length of time or an instant: a number of milliseconds, or a string such as `'200ms'`, `'3s'`, `'10min'`, `'24h'`
+   * or `'7d'`. The most is `'3650d'`.
+   */
   type Time = number | string;
 
   /** A call to another participant. Without `await`, it is an event. */
   interface Call<Result> extends Promise<Result> {
-    /** Rewords the arrow, and optionally its reply. */
+    /**
+     * Rewords the arrow of a call. If you give `reply`, it words the reply from the call's result.
+     *
+     * If `reply` returns nothing, the reply isn't drawn. Only a call to another participant or a store has `label`;
+     * calls of `zk` and of your own methods don't.
+     */
     label(text: string, reply?: (result: Result) => unknown): Call<Result>;
   }
 
@@ -27,10 +36,11 @@ declare namespace ZootropeDesign {
   /** A participant, or its name. */
   type Who = Participant | ZooKeeper | string;
 
+  /** The two members of a participant that have a special meaning. */
   interface SpecialMembers {
-    /** The state that a crash erases. All other fields survive, as if on disk. */
+    /** The state that a crash resets to its first value. Read it as `api.memory.seen`, not `api.seen`. */
     memory?: object;
-    /** Runs when the participant is back from a crash. */
+    /** Runs when the participant is back from a crash, but not at its first start. */
     onRestart?(me: Participant): void;
   }
 
@@ -54,12 +64,16 @@ declare namespace ZootropeDesign {
 
   type Key = string | number | Participant;
 
+  /** The options of a store's `set`. */
   interface SetOptions {
-    /** When the key expires. Without it, an earlier TTL is cleared. */
+    /** How long the key lasts, which must be above 0. Without this option, an earlier TTL is cleared. */
     ttl?: Time;
     /** Writes only if there is no such key. */
     ifAbsent?: boolean;
-    /** Writes only if the key has this value. With `ifAbsent`, either is enough. */
+    /**
+     * Writes only if the key has this value. Values are compared as strings, so `6` equals `'6'`, and a participant
+     * equals its name. If you also give `ifAbsent`, either condition is enough.
+     */
     ifValue?: unknown;
   }
 
@@ -69,54 +83,80 @@ declare namespace ZootropeDesign {
   }
 
   interface IncrOptions {
-    /** Applies only to a new key. */
+    /** How long the key lasts, if this call creates it. */
     ttl?: Time;
   }
 
+  /** The command that reads a store. Other participants `await` it, and a claim calls it without `await`. */
   interface StoreReads {
-    /** The key's value, or null if it is absent. A claim calls this without `await`. */
+    /**
+     * Returns a copy of the key's value, or null if the key is absent. Unlike in Redis, a key that is set to null
+     * counts as absent.
+     */
     get(key: Key): Value;
   }
 
+  /** The commands that change a store. Other participants `await` them. */
   interface StoreWrites {
-    /** Writes a key, and returns whether it did. */
+    /** Writes a key, and returns whether it did. Without a value, it writes `true`. */
     set(key: Key, value?: unknown, options?: SetOptions): boolean;
-    /** Deletes a key, and returns whether it did. */
+    /**
+     * Deletes a key, and returns whether it did. With the option `ifValue`, it deletes the key only if it has that
+     * value.
+     */
     del(key: Key, options?: DelOptions): boolean;
-    /** Adds 1 to an integer, and returns the result. An absent key counts as 0. */
+    /**
+     * Adds 1 to an integer, and returns the result. An absent key counts as 0, and any other value throws an error. The
+     * option `ttl` applies only if this call creates the key.
+     */
     incr(key: Key, options?: IncrOptions): number;
   }
 
+  /** The options of `zookeeper`. */
   interface ZooKeeperOptions {
-    /** The session timeout. */
+    /** The session timeout, from `'100ms'` to `'1h'`. The default is `'10s'`. */
     session?: Time;
-    /** The znodes that exist at the start, with their data: `{ '/app': '' }`. */
+    /**
+     * The znodes that exist at the start, with their data, such as `{ '/app/config': 'v1' }`. Their parents are created
+     * too.
+     */
     znodes?: Record<string, unknown>;
   }
 
+  /** A lock that `zk.lock` has taken. It is lost when its session expires, but the holder's code keeps running. */
   interface Lock {
-    /** The fencing token. A later holder has a greater one. */
+    /**
+     * The fencing token. A later holder has a greater one. Tokens are transaction ids, so they don't count up by one.
+     */
     readonly token: number;
-    /** What the client believes, such as `'held'`. */
+    /**
+     * What the client believes: `'held'`, `'doubtful'`, `'lost'` or `'released'`. A claim can read it if you keep the
+     * lock in a field.
+     */
     readonly state: string;
-    /** An AbortSignal for work that needs the lock. */
+    /** An `AbortSignal` for work that needs the lock. Like `state`, it follows only what the client knows. */
     readonly signal: Value;
-    /** Gives the lock up. */
+    /** Gives the lock up. A lock that is never released stays until its session ends. */
     release(): Promise<void>;
   }
 
+  /** The options of `zk.lock`. */
   interface LockOptions {
-    /** An AbortSignal that ends the wait. */
+    /** An `AbortSignal` that ends the wait, such as `AbortSignal.timeout(5000)`. Without one, the wait has no limit. */
     signal?: Value;
-    /** For the znodes that it creates. */
+    /** The access control list of the znodes that the lock creates. */
     acl?: readonly object[];
   }
 
   /** Text is stored as UTF-8, and a participant as its name. */
   type Data = string | Participant | ArrayBufferView | ArrayBufferLike | null;
 
+  /** The options of `zk.create`. */
   interface CreateOptions {
-    /** An ephemeral znode ends with its session, and a sequential one gets a number. */
+    /**
+     * The default is `'persistent'`. An ephemeral znode ends with its session, and a sequential one gets a number after
+     * its name.
+     */
     mode?: 'persistent' | 'ephemeral' | 'persistentSequential' | 'ephemeralSequential' | 'container';
   }
 
@@ -144,124 +184,226 @@ declare namespace ZootropeDesign {
 
   type Watcher = (event: { type: string; path: string; state: 'connected' }) => unknown;
 
+  /**
+   * The client that `zookeeper` returns, usually called `zk`. Each member uses the session of the participant that is
+   * running.
+   *
+   * A call that fails throws an error whose `name` is ZooKeeper's. Any request can throw `ConnectionLoss` or
+   * `SessionExpired`, and one that needs a missing znode or parent throws `NoNode`. Data is a string, bytes, null, or a
+   * participant, which is stored as its name. A watch (`onChange`) is called at most once, with the event's `type` and
+   * `path`.
+   */
   interface ZooKeeper {
-    /** What the client of whoever is running believes, such as `'connected'`. */
+    /**
+     * What the client believes, such as `'connected'` or `'suspended'`. It begins as `'connecting'`, because a session
+     * opens at the first use of `zk`.
+     */
     readonly state: string;
-    /** The id of that client's session. */
+    /** The id of the session, which changes after an expiry. Compare it with a stat's `ephemeralOwner`. */
     readonly sessionId: string;
     /** Ends the session, which deletes its ephemeral znodes. */
     close(): Promise<void>;
-    /** Waits for the lock. */
+    /** Waits for the lock, and returns it. The path is created if necessary. */
     lock(path: string, options?: LockOptions): Promise<Lock>;
-    /** Creates a znode, and returns its path. Throws if it exists. */
+    /** Creates a znode, and returns its path. Throws `NodeExists` if the znode exists. */
     create(path: string, data?: Data, options?: CreateOptions): Promise<string>;
-    /** Writes a znode. Throws if `version` is given and out of date. */
+    /** Writes a znode, and returns its new stat. Throws `BadVersion` if `version` is given and out of date. */
     setData(path: string, data: Data, version?: number): Promise<Stat>;
-    /** Deletes a znode. Throws if `version` is given and out of date. */
+    /**
+     * Deletes a znode. Throws `NotEmpty` if it has children, and `BadVersion` if `version` is given and out of date.
+     */
     delete(path: string, version?: number): Promise<void>;
-    /** The znode's stat, or null if it doesn't exist. `onChange` is called at most once. */
+    /**
+     * Returns the znode's stat, or null if it doesn't exist. The watch fires when the znode is created, changed or
+     * deleted.
+     */
     exists(path: string, onChange?: Watcher): Promise<Stat | null>;
-    /** Reads a znode. `data` is bytes, or null if null was written. `onChange` is called at most once. */
+    /**
+     * Reads a znode. `data` is bytes, or null if null was written, and `stat.version` says how often it has changed.
+     */
     getData(path: string, onChange?: Watcher): Promise<{ data: Value; stat: Stat }>;
-    /** The names of a znode's children. `onChange` is called at most once. */
+    /** Returns the names of a znode's children. */
     getChildren(path: string, onChange?: Watcher): Promise<string[]>;
-    /** Listens to the session of whoever is running. Returns a function that stops listening. */
+    /**
+     * Listens to an event of the session, and returns a function that stops listening. A crash removes the listeners,
+     * so add them again in `onRestart`.
+     */
     on(event: 'connected' | 'suspended' | 'expired' | (string & {}), listener: (event: Value) => unknown): () => void;
   }
 
+  /** The options of `retry`. */
   interface RetryOptions {
-    /** The most tries, including the first. */
+    /** The most attempts, including the first. The default is 3, or no limit if there is a `deadline`. */
     tries?: number;
-    /** The first wait, or a function that gives the wait once try `n` has failed with `error`. */
+    /**
+     * The first wait, by default none, or a function `(n, error)` that returns the wait after attempt `n` has failed.
+     *
+     * A function can't be combined with `factor`, `maxWait` or `jitter`. If its second parameter has a default of its
+     * own, as in `(n, baseMs = 200)`, it keeps that default instead of getting the error, unless the default is `{}`,
+     * `null` or `undefined`. If you don't want the error passed, write `(n) => backoff(n)`.
+     */
     wait?: Time | ((n: number, error: Value) => Time);
-    /** Multiplies the wait after each try. */
+    /** Multiplies the wait after each attempt. The default is 1. */
     factor?: number;
     /** The longest wait. */
     maxWait?: Time;
-    /** The most time to add at random, or `'full'` for a random part of the wait. */
+    /** The most time to add to a wait at random, or `'full'` to wait for a random part of it. The default is none. */
     jitter?: 'full' | number | (string & {});
-    /** The limit for each try. */
+    /** The time limit for each attempt. The default is none. */
     timeout?: Time;
-    /** The limit for all tries and waits together. */
+    /** The time limit for all attempts and waits together. The default is none. */
     deadline?: Time;
   }
 
+  /** The options of `breaker`. Give either `failures`, or `percent` with `window` and `minCalls`. */
   interface BreakerOptions {
-    /** Opens after this many failures in a row. */
+    /** The breaker opens after this many failures in a row. The default is 5. */
     failures?: number;
-    /** How long it refuses calls. */
+    /** How long the breaker refuses calls. The default is `'30s'`. */
     openFor?: Time;
-    /** How many calls it lets through while half-open. */
+    /** How many calls the breaker lets through while it is half-open. The default is 1. */
     trials?: number;
-    /** Opens at this failure rate instead. */
+    /** The breaker opens at this failure rate instead, which is above 0 and at most 100. */
     percent?: number;
-    /** The time over which the rate is measured, not a number of calls. */
+    /** The time, not the number of calls, over which the rate is measured. The default is `'10s'`. */
     window?: Time;
-    /** The fewest calls from which a rate counts. */
+    /** The fewest calls from which a rate counts. The default is 5. */
     minCalls?: number;
   }
 
+  /** The options of `fault.kill`. */
   interface KillOptions {
-    /** Without it, the participant stays down. */
+    /** How long the participant is down. Without this option, it stays down. */
     restartAfter?: Time;
-    /** Your words for the crash. */
+    /** Your words for the crash in the picture, such as `'Out of memory'`. */
     label?: string;
   }
 
   interface NthOptions {
-    /** Which one, counted from 1. */
+    /** Which one is hit, counted from 1. */
     nth?: number;
   }
 
   interface Faults {
-    /** Crashes a participant, which ends its running code and erases its `memory`. */
+    /**
+     * Crashes a participant, which ends its running code and erases its `memory` and its status.
+     *
+     * Any field that holds a promise or a callback is reset too. A restart runs `onRestart`, but no earlier `at`.
+     */
     kill(who: Who, options?: KillOptions): Promise<void>;
-    /** Freezes a participant. Without a time, or with `Infinity`, it never wakes. */
+    /**
+     * Freezes a participant, as a long garbage collection does. It runs no code and sends no heartbeats until it wakes
+     * up.
+     *
+     * Without a time, or with `Infinity`, it never wakes up. `label` is your words for the pause in the picture.
+     */
     pause(who: Who, time?: Time, label?: string): Promise<void>;
-    /** Holds back the messages between two participants. Without a time, or with `Infinity`, it never heals. */
+    /**
+     * Holds back the messages between two participants, and delivers them when the partition ends.
+     *
+     * Without a time, or with `Infinity`, it never ends.
+     */
     partition(who: Who, other: Who, time?: Time, label?: string): Promise<void>;
-    /** Loses the next message, or the `nth`. Every call has a reply, even if none is drawn. */
+    /** Loses the next message, or the `nth`. The caller isn't told, so without a timeout it waits forever. */
     drop(from: Who, to: Who, options?: NthOptions): Promise<void>;
-    /** Delays the next message, or the `nth`. */
+    /**
+     * Delays the next message, or the `nth`.
+     *
+     * Later messages can overtake it, as with a pool of connections, except that ZooKeeper's messages stay in order.
+     */
     delay(from: Who, to: Who, time: Time, options?: NthOptions): Promise<void>;
-    /** Loses the next message, or the `nth`, and its call throws: before its effect for a request, after it for a reply. */
+    /**
+     * Loses the next message, or the `nth`, and makes its call throw a `ConnectionError`.
+     *
+     * A lost request fails before the call takes effect, and a lost reply after it. An event, which nobody awaits, is
+     * only lost. With ZooKeeper, the connection breaks, and the error is `ConnectionLoss`.
+     */
     fail(from: Who, to: Who, options?: NthOptions): Promise<void>;
-    /** A copy of the next message, or the `nth`, arrives this much later: by default, 1 ms. */
+    /**
+     * Delivers a copy of the next message, or the `nth`, this much later. The default is 1 ms.
+     *
+     * The method runs again, and the caller takes the first reply. ZooKeeper's messages can't be duplicated.
+     */
     duplicate(from: Who, to: Who, time?: Time, options?: NthOptions): Promise<void>;
-    /** Sets a participant's `Date` ahead, or back with `'-2s'`. A store's TTLs move with it, and timers don't. */
+    /**
+     * Sets a participant's `Date` ahead by this much, or back with a time such as `'-2s'`.
+     *
+     * A store's TTLs move with its clock, but timers and `performance.now()` don't. ZooKeeper's clock can't be skewed.
+     */
     skew(who: Who, time: Time): Promise<void>;
-    /** Moves the first `at` of a participant, or the `nth`. */
+    /**
+     * Moves the first `at` of a participant, or the `nth`, to another time. The search prints this line to reproduce a
+     * race.
+     *
+     * It works only at the top level, below the `at` that it moves.
+     */
     startAt(who: Who, time: Time, options?: NthOptions): void;
-    /** Gives the whole run other random numbers. The usual seed is 1. */
+    /**
+     * Gives `Math.random()` and the jitter of retries other numbers, for the whole run.
+     *
+     * It works only at the top level. A seed is a whole number from 1 up, and the default is 1.
+     */
     seed(seed: number): void;
   }
 
-  /** A time (at most this long, in all, in one run), who can be hit, or whether the fault can happen. */
+  /**
+   * A limit on one kind of fault. A time is the most that all such faults of one run may last together, and a list
+   * names the participants that can be hit. `false` rules the fault out, and `true` allows it without a limit.
+   */
   type Limit = Time | readonly Who[] | boolean;
 
-  /** The keys are the members of `fault`. For a message, a list names its receivers. */
+  /**
+   * The limits that `assume` takes, with a key for each member of `fault`.
+   *
+   * A key that you leave out is searched without a limit, and may outlast any TTL or timeout under an hour. The
+   * exceptions are `duplicate` and `skew`.
+   */
   interface Assumptions {
-    /** A time is how far starts can move. */
+    /** How far starts can move, earlier or later. */
     startAt?: Limit;
+    /** How late messages can be, or the receivers whose messages can be late. */
     delay?: Limit;
+    /** Whether messages can be lost in silence, or on their way to whom. */
     drop?: readonly Who[] | boolean;
+    /** Whether calls can fail before or after their effect, or the receivers of the messages that can fail. */
     fail?: readonly Who[] | boolean;
-    /** It counts only if it is named. A time is how much later the copy can arrive. */
+    /** How much later a message's copy can arrive. The search duplicates messages only if you give this key. */
     duplicate?: Limit;
+    /** How long pauses can last, or who can be paused. */
     pause?: Limit;
+    /** How long partitions can last, or a list that must include one side of each partition. */
     partition?: Limit;
-    /** A time is how long a restart can take. `Infinity` adds crashes for good. */
+    /**
+     * How long restarts can take, or who can crash. Every crash is followed by a restart, unless you give `Infinity`.
+     */
     kill?: Limit;
-    /** It counts only if it is named. */
+    /**
+     * How far clocks can be off or jump, ahead or back. The search skews clocks only if you give this key.
+     *
+     * A step back can make `Date.now()` negative. Such a run counts only if it also breaks with every clock an hour
+     * ahead.
+     */
     skew?: Limit;
+    /** Whether the search varies random numbers. */
     seed?: boolean;
   }
 
   interface Claims {
     (text: string, isTrue: () => unknown): void;
-    /** Must be true at every step. It can read any field. */
+    /**
+     * Claims that something is true at every step. Prefer it for the search, which reports the step at which it becomes
+     * false.
+     *
+     * A claim that calls `Date.now()` is also checked between events, but only at some instants, so Zootrope can miss a
+     * condition that is false for just a moment. Such a claim sees the true time instead of a participant's skewed
+     * clock, so the search doesn't judge it in runs with `fault.skew`.
+     */
     always(text: string, isTrue: () => unknown): void;
-    /** A bug that you mean to show, in red. It must be true at the end, and the search ignores it. */
+    /**
+     * States a bug that you mean to show. It must be true at the end, and is marked in red where it becomes true.
+     *
+     * The search ignores it, and doesn't report an endless wait in a design that has one.
+     */
     bug(text: string, isTrue: () => unknown): void;
   }
 
@@ -273,18 +415,39 @@ declare namespace ZootropeDesign {
   };
 
   interface ShowOptions {
-    /** False hides times that only order the events. */
+    /** `false` hides the times, and the policies of retries. */
     times?: boolean;
   }
 }
 
-/** A column, with its fields and methods. Brackets in the name become a subtitle. */
+/**
+ * Declares a person or a process, with its fields and methods. It is a column of the picture, and brackets in its name
+ * become a subtitle.
+ *
+ * Call it at the top level, with a name of its own. Calling another participant's method sends a message, and returns a
+ * promise. Only the participant itself and claims can read its fields, and only the participant can change them. It can
+ * have getters, but no setters.
+ *
+ * Arguments, results and first values are copied. A message can't hold a function or a cycle, except in an error's
+ * `cause`, which arrives without those parts. Within one participant, an object that is in two places stays one object,
+ * also after a crash.
+ *
+ * @see docs/designs/participants.md
+ */
 declare function participant<Members = object>(
   name: string,
   members?: ZootropeDesign.Definition<Members, unknown>,
 ): ZootropeDesign.Remote<Members> & ZootropeDesign.ParticipantWith<Members>;
 
-/** A participant like Redis. Its fields are its first keys, and a method without `await` is an atomic script. */
+/**
+ * Declares a participant that works like Redis. Its fields are its first keys, and a method without `await` is an
+ * atomic script.
+ *
+ * Call it at the top level. A key is a string, a number or a participant, of at most 300 characters. Keys survive a
+ * crash, and a key with a TTL is drawn as a bar. The only commands are `get`, `set`, `del` and `incr`.
+ *
+ * @see docs/designs/stores.md
+ */
 declare function store<Members = object>(
   name: string,
   members?: ZootropeDesign.Definition<Members, ZootropeDesign.StoreReads & ZootropeDesign.StoreWrites>,
@@ -292,28 +455,50 @@ declare function store<Members = object>(
   ZootropeDesign.StoreReads &
   ZootropeDesign.ParticipantWith<Members>;
 
-/** ZooKeeper, with a session for each participant that uses it. */
+/**
+ * Declares ZooKeeper, and returns its client. Each participant that uses the client gets a session of its own.
+ *
+ * Call it once, at the top level. Only a running participant can use the client, so keep what a claim needs in a field.
+ *
+ * @see docs/designs/zookeeper.md
+ */
 declare function zookeeper(name?: string, options?: ZootropeDesign.ZooKeeperOptions): ZootropeDesign.ZooKeeper;
 
-/** In a method: the participant that called it. */
+/**
+ * In a method, returns the participant that called it. Where nobody has called, as in an `at`, it returns the
+ * participant that is running.
+ */
 declare function caller(): ZootropeDesign.Participant;
 
-/** Starts a participant, or each of an array. Times of day work too: `'14:00:05'`. */
+/**
+ * Starts a function in a participant, or in each of an array, and passes that participant as `me`.
+ *
+ * Call it at the top level; during the run, use `sleep` or `setTimeout`. A design must start at least one participant,
+ * and can't start ZooKeeper. The time can be a time of day, such as `'14:00:05'`. Write the earliest first, because the
+ * run starts then, and write `'24:05'` for a time after midnight.
+ *
+ * An error that nothing catches ends only that function, and is drawn. A programming mistake, such as a `TypeError`,
+ * fails the design.
+ */
 declare function at<Who extends ZootropeDesign.Participant>(
   time: ZootropeDesign.Time,
   who: Who | readonly Who[],
   code: (me: ZootropeDesign.Local<Who>) => unknown,
 ): void;
-/** Starts participants by their names. */
+/** You can give a participant's name in place of the participant. */
 declare function at(
   time: ZootropeDesign.Time,
   who: string | readonly (string | ZootropeDesign.Participant)[],
   code: (me: ZootropeDesign.Participant) => unknown,
 ): void;
-/** Schedules faults, phases and wide notes. */
+/** Without a participant, `at` schedules faults, phases, and notes across all columns. */
 declare function at(time: ZootropeDesign.Time, code: () => unknown): void;
 
-/** Waits. With a label, it is drawn. `sleep(Infinity)` never returns. */
+/**
+ * Waits in virtual time. With a label, the wait is drawn, with its length.
+ *
+ * `sleep(Infinity)` never returns, and a negative wait is no wait. It doesn't work at the top level, or in a claim.
+ */
 declare function sleep(time: ZootropeDesign.Time, label?: string): Promise<void>;
 
 /** In a design, the time can be text, such as `'2s'`. */
@@ -330,69 +515,143 @@ declare function setInterval<Values extends unknown[]>(
   ...values: Values
 ): number;
 
-/** Sets the run's length, to end an endless loop or to wait for an expiry. */
+/**
+ * Sets the run's length, to end an endless loop or to wait for an expiry.
+ *
+ * Call it at the top level. Without it, a run ends when no code has anything left to do.
+ */
 declare function runUntil(time: ZootropeDesign.Time): void;
 
-/** Makes one run for each title, and returns this run's value. Once in a design. */
+/**
+ * Makes one run for each key of `values`, which is that run's title, and returns this run's value.
+ *
+ * Call it once, at the top level.
+ *
+ * @see docs/designs/participants.md#compare-alternatives
+ */
 declare function cases<Values extends object>(values: Values): Values[keyof Values];
 
-/** Throws when the time is up. The other side carries on. */
+/**
+ * Runs a function, and throws a `TimeoutError` when the time is up. It cancels nothing, so the other side carries on.
+ *
+ * `timeout(Infinity, …)` never throws, and tells the search that this wait is meant to last.
+ */
 declare function timeout<Result>(
   time: ZootropeDesign.Time,
   work: (() => Result) | Promise<Result>,
 ): Promise<Awaited<Result>>;
 
-/** Repeats whatever throws. `n` counts the tries from 1. */
+/**
+ * Repeats a function for as long as it throws, and returns its result. `n` counts the attempts from 1.
+ *
+ * It retries every error, so to stop at some errors, catch them inside the function. When it gives up, it throws the
+ * last attempt's error, or a `TimeoutError` if that attempt ran out of time. Only a running participant can call it.
+ *
+ * @see docs/designs/retries.md#retry
+ */
 declare function retry<Result>(
   options: ZootropeDesign.RetryOptions,
   work: (n: number) => Result,
 ): Promise<Awaited<Result>>;
 
-/** A circuit breaker. Pass calls to the function that it returns, which throws while it is open. */
+/**
+ * Makes a circuit breaker. Pass calls to the function that it returns.
+ *
+ * While the breaker is open, that function throws a `BreakerOpenError` without making the call. Each participant that
+ * uses the function has a breaker of its own.
+ */
 declare function breaker(
   options?: ZootropeDesign.BreakerOptions,
 ): <Result>(work: () => Result) => Promise<Awaited<Result>>;
 
-/** A fault begins now: `at('5s', () => fault.kill(db))`. */
+/**
+ * Makes something go wrong. A fault begins when the code calls it, as in `at('5s', () => fault.kill(db))`.
+ *
+ * At the top level, a fault begins at time 0. You can give a participant's name in place of the participant. A fault on
+ * a message hits the next one from `from` to `to`, or the one that the option `nth` counts from 1. Every call has a
+ * reply that counts, even if none is drawn, and ZooKeeper's heartbeats count too.
+ *
+ * @see docs/designs/faults.md
+ */
 declare const fault: ZootropeDesign.Faults;
 
-/** Limits the faults that `break` holds against the design: `assume({ pause: '30s', fail: false })`. It changes no run. */
+/**
+ * Says which faults the design has to survive, as in `assume({ pause: '30s', kill: [worker], fail: false })`.
+ *
+ * Call it at the top level. It changes no run, because only the search of `zootrope break` reads it.
+ *
+ * @see docs/designs/faults.md#state-your-assumptions
+ */
 declare function assume(assumptions: ZootropeDesign.Assumptions): void;
 
-/** Must be true at the end. Only the function is checked, not the text. */
+/**
+ * Claims that something is true at the end of the run. Only the function is checked, not the text.
+ *
+ * These rules apply to all three kinds of claim:
+ *
+ * - Declare claims at the top level. The function can read any participant's fields or a store's keys, but can't be
+ *   `async`, change a field or use `zk`.
+ * - Reading a field or a key that nothing sets is an error, since it is probably misspelt. Declare it with its first
+ *   value.
+ * - Return true or false. Any falsy value counts as false, and a lookup such as `rows.find(isPaid)` passes if it finds
+ *   something.
+ * - A result that would be truthy whatever happened is refused: an array, `-1`, `{ ok: false }`, or the string from `ok
+ *   ? 'fine' : 'too many'`.
+ * - Any other truthy result, as from `isPaid && order.id`, passes with a warning if the claim's code or its run shows
+ *   that it can be false. Otherwise it is refused.
+ *
+ * @see docs/designs/claims.md
+ */
 declare const claim: ZootropeDesign.Claims;
 
-/** A note on whoever is running. */
+/**
+ * Draws a note on the participant that is running.
+ *
+ * In an `at` without a participant, the note spans all columns. `note.bad` doesn't fail the run.
+ */
 declare const note: ZootropeDesign.WithTones<(text: unknown) => void>;
 
 /**
- * A labelled bar, until the next status, `status()` or a crash. Also `status.good` and `status.bad`.
+ * Draws a labelled bar on the participant that is running, until the next status, `status()` or a crash.
  *
- * The DOM's `status` hides this type. To get it, copy the package's docs/examples/editor/jsconfig.json beside your design.
+ * A claim can read the text as `worker.status`. In an editor, the DOM's `status` hides this type until you copy the
+ * package's `docs/examples/editor/jsconfig.json` beside your design.
  */
 // oxlint-disable-next-line no-var -- only a var merges with that of the DOM
 declare var status: typeof globalThis extends { document: unknown }
   ? string
   : ZootropeDesign.WithTones<(text?: unknown) => void>;
 
-/** A heading across all columns. */
+/** Draws a heading across all columns. At the top level, it comes at time 0. */
 declare function phase(text: string): void;
 
-/** A remark that is no event, and has no time. */
+/** Adds a remark to the picture that belongs to no event, and has no time. */
 declare function caption(text: string): void;
 
-/** Tints the rows that matter. It returns what the work returns. */
+/**
+ * Runs a function, tints the rows that it causes, and returns its result.
+ *
+ * Pass it a function, not a call that you have already made. It doesn't work at the top level.
+ */
 declare const highlight: ZootropeDesign.WithTones<<Result>(work: () => Result) => Result>;
 
-/** Runs, but isn't drawn: setup, polls, heartbeats. */
+/**
+ * Runs a function without drawing it, and returns its result. Use it for setup, polls and heartbeats.
+ *
+ * It doesn't work at the top level.
+ */
 declare function quiet<Result>(work: () => Result): Result;
-/** Runs, but only the summary is drawn. */
+/** With a summary, only the summary is drawn. */
 declare function quiet<Result>(summary: string, work: () => Result): Result;
 
-/** Ends the picture at a time, or hides its times. It never changes a verdict. */
+/**
+ * Crops the picture, or hides its times. With one time, the picture ends then.
+ *
+ * Call it at the top level. It never changes a verdict.
+ */
 declare function show(
   toOrOptions: ZootropeDesign.Time | ZootropeDesign.ShowOptions,
   options?: ZootropeDesign.ShowOptions,
 ): void;
-/** Crops the picture. It never changes a verdict. */
+/** With two times, the picture shows only that period. */
 declare function show(from: ZootropeDesign.Time, to: ZootropeDesign.Time, options?: ZootropeDesign.ShowOptions): void;

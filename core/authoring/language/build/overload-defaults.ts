@@ -1,6 +1,6 @@
 import { asWritten } from '../../../machines/retry/policy.ts';
 
-/** What a text about overload assumes where it says nothing. docs/reference/sentences/overload.md has the same list. */
+/** What a text about overload assumes where it says nothing. docs/sentences/overload.md and calls.md give the same values. */
 export const overloadDefaults = {
   /** When the callers begin. */
   startMs: 200,

@@ -3,7 +3,7 @@ import { ParseError } from './diagnostic.ts';
 import type { Action } from './actions.ts';
 import { formatTime, type Token } from './tokens.ts';
 
-/** More would make the figure unreadable, or take too long to run while the author types. docs/reference/sentences/limits.md has the same limits. */
+/** More would make the figure unreadable, or take too long to run while the author types. docs/limits.md has the same limits. */
 export const limits = {
   lines: 40,
   characters: 4000,
