@@ -205,11 +205,8 @@ export type OpResult =
   | { op: 'delete' | 'check' };
 
 /**
- * The result of one operation in a multi. Its `op` says which fields it has: `path` for `create`, `path` and `stat` for
- * `create2`, `stat` for `setData`, and none for `delete` and `check`. The cases for reads occur only in a multiRead,
- * which the client doesn't send.
- *
- * In a failed multi, every result has `op: 'error'`. Its `error` is `null` for the operations before the one that
+ * The result of one operation in a multi. The cases for reads occur only in a multiRead, which the client doesn't send.
+ * In a failed multi, every result has `op: 'error'`, and its `error` is `null` for the operations before the one that
  * failed, and `RuntimeInconsistency` for those after it.
  */
 export type MultiResult = OpResult | { op: 'error'; error: ErrorName | null };

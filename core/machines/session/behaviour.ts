@@ -1,8 +1,8 @@
 /** How a client keeps its connection alive and recovers it, in the points where ZooKeeper's client libraries differ. */
 export interface ClientBehaviour {
   /**
-   * When an idle client sends a heartbeat: after `share` of the session timeout, less a random time of up to
-   * `jitterMs`, counted `since` it last `sent` a message, or last `sentOrHeard` one.
+   * When an idle client sends a heartbeat. It waits for `share` of the session timeout, less a random time of up to
+   * `jitterMs`, and `since` says which messages restart the wait.
    */
   ping: {
     /** What restarts the wait: only sending, or receiving too. Only the first is safe. */
@@ -20,8 +20,8 @@ export interface ClientBehaviour {
   /** Whether a TCP connection may take the session timeout divided by the number of servers, or all of it. */
   dialling: 'shareOfTimeout' | 'wholeTimeout';
   /**
-   * The waits between attempts to connect: up to `randomMs` before each attempt, and a backoff of `afterRound` after
-   * each `round` of the servers.
+   * The waits between attempts to connect: a random wait before each attempt, and a backoff after each round of the
+   * servers.
    */
   reconnect: {
     /** A random wait of up to this much comes before every dial, once a server has taken a connection. */
@@ -35,10 +35,7 @@ export interface ClientBehaviour {
   queued: 'failWithAttempt' | 'waitForConnection';
   /** Whether watches are restored on the next connection, with any missed events, or lost with the old one. */
   watches: 'setAgain' | 'forgotten';
-  /**
-   * When the client itself treats its session as expired: after `share` of the session timeout, counted `since` it last
-   * `heard` from a server or became `suspended`. With `null`, it waits for a server to say so.
-   */
+  /** When the client itself treats its session as expired. With `null`, it waits for a server to say so. */
   givesUp: {
     share: number;
     since: 'heard' | 'suspended';

@@ -100,13 +100,8 @@ export function base64(data: Data): string | null {
 }
 
 /**
- * One step of {@link ZooKeeper.multi}. Only `acl` is optional, and a `version` of -1 matches any.
- *
- * - `{ op: 'create' | 'create2', path, data, mode, acl }`
- * - `{ op: 'createTTL', path, data, mode, ttlMs, acl }`
- * - `{ op: 'setData', path, data, version }`
- * - `{ op: 'delete', path, version }`
- * - `{ op: 'check', path, version }` changes nothing, but fails if the znode has another version.
+ * One step of {@link ZooKeeper.multi}. A `version` of -1 matches any. `check` changes nothing, but fails if the znode
+ * has another version. `asContainer` is for the wire protocol, so don't set it.
  */
 export type Operation = MultiOp extends infer O
   ? O extends { data: unknown }

@@ -9,7 +9,6 @@ import { dial } from './zk-connection.ts';
  * @see docs/client/connect.md#fix-a-failed-connection
  */
 export class Unreachable extends Error {
-  /** Always `Unreachable`. */
   override name = 'Unreachable';
 }
 
