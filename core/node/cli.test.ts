@@ -73,15 +73,15 @@ describe('bad usage is a 2 and one line that says what would be right', () => {
   test.each([
     [
       [],
-      'missing command; use lessons, run, break, figure, check, open, who, serve, try, watch, site, exercise, or --help',
+      'missing command; use site, lessons, exercise, run, break, figure, check, watch, try, serve, open, who, or --help',
     ],
-    [['sing'], 'unknown command "sing"; the commands are site, lessons, exercise, run, break, figure, check, try'],
+    [['sing'], 'unknown command "sing"; the commands are site, lessons, exercise, run, break, figure, check, watch'],
     [['run'], '"run" takes one lesson: zootrope run LESSON[/VARIANT]'],
     [['run', 'nothing'], 'there is no lesson "nothing"; the lessons are: registration, lost-watch'],
     [['run', 'timing-not-load/none'], 'has no variant "none"; it has: as-written, jitter, five-a-second, semaphore, '],
     [['run', lock, '--seed', 'x'], 'a seed is a whole number from 0 to 4294967295, not "x"'],
     [['run', lock, '--set', 'callers=900'], 'knob "callers" takes a whole number from 2 to 200 (callers), not "900"'],
-    [['run', lock, '--set', 'callers'], '--set takes KNOB=VALUE, not "callers"'],
+    [['run', lock, '--set', 'callers'], '--set takes NAME=VALUE, not "callers"'],
     [['run', lock, '--set', 'colour=1'], 'has no knob "colour"; it has: callers, '],
     [['run', lock, '--on', 'zk:port'], '--on: a connect string is HOST[:PORT][,HOST[:PORT]][/CHROOT], not "zk:port"'],
     [['who', 'ana@zk', '/jobs'], 'a connect string is HOST[:PORT][,HOST[:PORT]][/CHROOT], without a user'],

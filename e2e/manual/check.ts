@@ -3,11 +3,13 @@
  *
  *   npm run manual -- [--update] [PAGE|FOLDER]…
  *
- * --update rewrites the API reference, and the pictures that a page's commands draw. Run the formatter afterwards.
+ * --update rewrites the API reference, the commands' pages, and the pictures that a page's commands draw. Run the formatter
+ * afterwards.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { commandPageFiles, updatedCommandPage } from './command-pages.ts';
 import { followPage } from './examples.ts';
 import { lintPage } from './lint-page.ts';
 import { pageFiles, readPage, root } from './read-page.ts';
@@ -36,6 +38,17 @@ if (files.some((file) => file.startsWith('docs/api/'))) {
     else stale.push(`${page.file} differs from the doc comments; run "npm run manual -- --update ${page.file}"`);
   }
   report('the API reference', [...stale, ...gapsIn(pages, chosen)]);
+}
+
+if (files.some((file) => commandPageFiles.includes(file))) {
+  const stale: string[] = [];
+  for (const page of commandPageFiles.map((file) => readPage(file))) {
+    const updated = updatedCommandPage(page);
+    if (updated === page.markdown) continue;
+    if (update) writeFileSync(join(root, page.file), updated);
+    else stale.push(`${page.file} differs from core/node/cli; run "npm run manual -- --update docs/commands"`);
+  }
+  report('the pages on commands', stale);
 }
 
 for (const file of files) {

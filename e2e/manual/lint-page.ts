@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { transform } from 'sucrase';
-import { help } from '../../core/node/cli/help.ts';
+import { readCommandName } from '../../core/node/cli/commands.ts';
+import { flagsIn, flagsOf } from '../../core/node/cli/flags.ts';
 import { type Block, type Page, readPage, root } from './read-page.ts';
 
 export function lintPage(page: Page): string[] {
@@ -61,9 +62,9 @@ function checkSyntax(code: string): void {
 
 /** @throws if a command line in the code has a flag that its command lacks. */
 export function checkFlags(code: string): void {
-  for (const [, command, rest = ''] of code.matchAll(/npx zootrope ([a-z]+)(.*?)(?= -- | '--' | [#|>]|$)/gm)) {
-    const known: string[] = help(command).match(/--[a-z-]+/g) ?? [];
-    const unknown = rest.match(/(?<= )--[a-z-]+/g)?.find((flag) => flag !== '--help' && !known.includes(flag));
+  for (const [, command = '', rest = ''] of code.matchAll(/npx zootrope ([a-z]+)(.*?)(?= -- | '--' | [#|>]|$)/gm)) {
+    const known = [...flagsOf(readCommandName(command)), ...flagsIn('zootrope')].map((name) => `--${name}`);
+    const unknown = rest.match(/(?<= )--[a-z-]+/g)?.find((flag) => !known.includes(flag));
     if (unknown) throw new Error(`"zootrope ${command}" has no ${unknown}`);
   }
 }

@@ -1,6 +1,7 @@
 /** Every public name leads to its own place in the reference. */
 import { expect, test } from 'vitest';
-import { commands } from '../../core/node/cli/commands.ts';
+import { commandNames } from '../../core/node/cli/commands.ts';
+import { flagsOf } from '../../core/node/cli/flags.ts';
 import { flatName } from '../../web/build/manual/contents.ts';
 import { searchedPages } from '../../web/build/manual/manual-search.ts';
 import { createManualSearch } from '../../web/search/search-manual.ts';
@@ -31,11 +32,11 @@ test('every name in a heading of the reference finds a heading with that name fi
 });
 
 test('every flag finds the commands that take it before any other page', () => {
-  const options = new Set(Object.values(commands).flatMap(({ takes }): readonly string[] => takes));
+  const options = new Set(commandNames.flatMap(flagsOf));
   for (const option of options) {
-    const takers = Object.entries(commands).filter(([, { takes }]) => takes.some((taken) => taken === option));
+    const takers = commandNames.filter((name) => flagsOf(name).includes(option));
     const first = search(`--${option}`).entries.slice(0, takers.length);
-    const found = first.map(({ href }) => /reference-commands-(\w+)\.html#/.exec(href)?.[1]);
-    expect.soft(new Set(found), option).toEqual(new Set(takers.map(([name]) => name)));
+    const found = first.map(({ href }) => /manual-commands-(\w+)\.html#/.exec(href)?.[1]);
+    expect.soft(new Set(found), option).toEqual(new Set(takers));
   }
 });

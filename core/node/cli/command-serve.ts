@@ -8,13 +8,11 @@ import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
 import { asUsage, UsageError } from '../../text/usage-error.ts';
 import { whenToldToStop } from './exit-status.ts';
+import { flagsIn, flagsOf } from './flags.ts';
 import { listening, openControlPort } from './listening.ts';
 import { type Options, readNumber } from './options.ts';
 import { reportTrial } from './report-trial.ts';
 import { readClaim } from '../serve/trial/claim.ts';
-
-const ensembleFlags = ['host', 'servers', 'tick-time', 'max-connections', 'script', 'check'] as const;
-const textFlags = ['seed', 'answer', 'lost-as'] as const;
 
 /** `zootrope serve` */
 export async function serveCommand(operands: string[], options: Options): Promise<number> {
@@ -66,7 +64,8 @@ function startScriptedTrial(settings: ServeSettings, { script, check: claims = [
 function checkForm([file, extra]: string[], options: Options): void {
   if (extra !== undefined) throw new UsageError(`"serve" takes one text, and was also given "${extra}"`);
   if (/^\d+$/.test(file ?? '')) throw new UsageError(`"serve" takes a text; for a port, write --port ${file}`);
-  const stray = (file === undefined ? textFlags : ensembleFlags).find((flag) => options[flag] !== undefined);
+  const taken = file === undefined ? flagsIn('serve', 'serve/ensemble', 'serve/test') : flagsIn('serve', 'serve/http');
+  const stray = flagsOf('serve').find((flag) => options[flag] !== undefined && !taken.includes(flag));
   const form = file === undefined ? '"serve FILE.txt"' : 'a simulated ZooKeeper, not to the service of a text';
   if (stray) throw new UsageError(`--${stray} applies only to ${form}`);
 }

@@ -1,40 +1,32 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
-import { commands } from './commands.ts';
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { commandNames } from './commands.ts';
 import { help } from './help.ts';
 
-const names = Object.keys(commands);
+const allHelp = (columns?: number): string =>
+  [undefined, ...commandNames].map((name) => help(name, columns)).join('\n');
 
-test('the overview lists each command once, and begins with site', () => {
-  const [list = ''] = help().split('Examples:');
-  const listed = Array.from(list.matchAll(/^ {2}zootrope ([a-z]+)/gm), ([, name]) => name!);
-  expect(listed[0]).toBe('site');
-  expect(listed.toSorted()).toEqual(names.toSorted());
+test('all help fits in 100 columns, however wide the terminal is', () => {
+  expect(allHelp(200)).toBe(allHelp());
+  expect(allHelp().match(/^.{101,}/gm)).toBeNull();
 });
 
-test('all help fits in 100 columns', () => {
-  const lines = [undefined, ...names].flatMap((name) => help(name).split('\n'));
-  expect(lines.filter((line) => line.length > 100)).toEqual([]);
+test('a narrower terminal gets the same words, and only command lines stay too long for it', () => {
+  expect(allHelp(60).split(/\s+/)).toEqual(allHelp().split(/\s+/));
+  expect(allHelp(60).match(/^(?! *zootrope ).{61,}/gm)).toBeNull();
 });
 
-describe.each(Object.entries(commands))('%s', (name, { takes }) => {
-  const flags = takes.map((option) => `--${option}`);
+test('a flag is described beside its name, or below a long one, under the heading of its group', () => {
+  expect(help('site')).toContain('Options:\n  --port N             Listens on this port.');
+  expect(help('run')).toContain(`On a real ZooKeeper:\n  --on HOST[:PORT][,…][/PATH]\n${' '.repeat(23)}Runs on`);
+});
 
-  test('its help has an example, and every option', () => {
-    expect(help(name)).toContain(`Examples:\n  zootrope ${name}`);
-    const options = help(name).match(/^ {2}--.*/gm)!;
-    expect(options.join('\n').match(/--[a-z-]+/g)).toEqual(expect.arrayContaining(flags));
-  });
-
-  test('its page in the reference has a row for every option, and for no other', () => {
-    const page = readFileSync(`docs/reference/commands/${name}.md`, 'utf8');
-    expect(page.split('\n')[0]).toBe(`# \`zootrope ${name}\``);
-    const firstCells = page.match(/^\| `--[^|]*/gm)!;
-    expect(new Set(firstCells.join(' ').match(/--[a-z-]+/g))).toEqual(new Set(flags));
-  });
+test('no Markdown reaches the terminal, and linked pages are named at the end', () => {
+  expect(help('serve')).toMatch(/\nSee docs\/commands\/serve.md, .* and docs\/faults.md\.$/);
+  expect(allHelp()).not.toMatch(/`|\]\(/);
 });
 
 test('every page that the help names exists', () => {
-  const pages = [undefined, ...names].flatMap((name) => help(name).match(/(?<!figure )\bdocs\/[\w/-]+\.md/g) ?? []);
+  const pages = allHelp().match(/(?<!figure )\bdocs\/[\w/-]+\.md/g)!;
   expect(pages.filter((page) => !existsSync(page))).toEqual([]);
 });

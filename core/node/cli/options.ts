@@ -1,62 +1,22 @@
-import { parseArgs } from 'node:util';
+import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { didYouMean } from '../../text/did-you-mean.ts';
 import type { PlainCredential } from '../live/ensemble-sandbox.ts';
 import { UsageError } from '../../text/usage-error.ts';
+import { type FlagName, flags, type FlagTable } from './flags.ts';
 
-/** The options of all commands. Each command rejects those that it doesn't take. */
-const options = {
-  json: { type: 'boolean' },
-  seed: { type: 'string' },
-  seeds: { type: 'string' },
-  site: { type: 'string' },
-  write: { type: 'boolean' },
-  draw: { type: 'boolean' },
-  'allow-empty': { type: 'boolean' },
-  set: { type: 'string', multiple: true },
-  decide: { type: 'string', multiple: true },
-  narrow: { type: 'boolean' },
-  'full-size': { type: 'boolean' },
-  steps: { type: 'boolean' },
-  another: { type: 'boolean', multiple: true },
-  longer: { type: 'boolean', multiple: true },
-  on: { type: 'string' },
-  auth: { type: 'string' },
-  tls: { type: 'boolean' },
-  ca: { type: 'string' },
-  cert: { type: 'string' },
-  key: { type: 'string' },
-  at: { type: 'string' },
-  view: { type: 'string' },
-  machine: { type: 'string' },
-  format: { type: 'string' },
-  out: { type: 'string' },
-  line: { type: 'string' },
-  'run-modules': { type: 'boolean' },
-  page: { type: 'string' },
-  path: { type: 'string' },
-  from: { type: 'string' },
-  to: { type: 'string' },
-  client: { type: 'string', multiple: true },
-  data: { type: 'boolean' },
-  watch: { type: 'boolean' },
-  example: { type: 'boolean' },
-  host: { type: 'string' },
-  port: { type: 'string' },
-  answer: { type: 'string' },
-  'lost-as': { type: 'string' },
-  servers: { type: 'string' },
-  'tick-time': { type: 'string' },
-  'max-connections': { type: 'string' },
-  script: { type: 'string' },
-  check: { type: 'string', multiple: true },
-  control: { type: 'string' },
-  store: { type: 'string' },
-  limit: { type: 'string' },
-  help: { type: 'boolean', short: 'h' },
-  version: { type: 'boolean', short: 'v' },
-} as const;
+type OneValue<Row> = Row extends { value: string } ? string : boolean;
+type FlagValue<Row> = Row extends { multiple: true } ? OneValue<Row>[] : OneValue<Row>;
 
-export type Options = ReturnType<typeof parseArgs<{ options: typeof options; allowPositionals: true }>>['values'];
+/** The values of the flags on a command line. */
+export type Options = { [Name in FlagName]?: FlagValue<FlagTable[Name]> | undefined };
+
+/** The flags of all commands, for `parseArgs`. Each command rejects those that it doesn't take. */
+const options: ParseArgsConfig['options'] & object = Object.fromEntries(
+  flags.map(([name, { value, multiple = false, short }]) => [
+    name,
+    { type: value === undefined ? 'boolean' : 'string', multiple, ...(short !== undefined && { short }) },
+  ]),
+);
 
 /** @throws {UsageError} */
 export function parseCommandLine(args: string[]): { values: Options; positionals: string[] } {
@@ -99,10 +59,10 @@ export function readNumber(option: string, text: string, min: number, max: numbe
   return value;
 }
 
-/** Parses `KNOB=VALUE`. @throws {UsageError} */
+/** Parses `NAME=VALUE`. @throws {UsageError} */
 export function readSetting(text: string): [string, string] {
   const equals = text.indexOf('=');
-  if (equals < 1) throw new UsageError(`--set takes KNOB=VALUE, not "${text}"`);
+  if (equals < 1) throw new UsageError(`--set takes NAME=VALUE, not "${text}"`);
   return [text.slice(0, equals), text.slice(equals + 1)];
 }
 
