@@ -1,4 +1,4 @@
-/** How the process ends, for every command. Source: docs/reference/commands/exit-status.md. */
+/** How the process ends, for every command. Source: docs/scripting.md. */
 import { constants } from 'node:os';
 import { debuglog, inspect } from 'node:util';
 import { fileError } from '../wire/file-lines.ts';
