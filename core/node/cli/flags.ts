@@ -34,7 +34,7 @@ const headings = {
 } satisfies Record<`${CommandName}/${string}`, string>;
 
 /** Where a flag is listed: directly under a command, under one of its headings, or under the program itself. */
-export type FlagGroup = CommandName | keyof typeof headings | 'zootrope';
+type FlagGroup = CommandName | keyof typeof headings | 'zootrope';
 
 interface Flag {
   /** The name of its value in the help. A flag without one is a switch. */
@@ -440,7 +440,7 @@ function groupsOf(command: CommandName | 'zootrope'): FlagGroup[] {
 /** @returns every flag that the command takes. */
 export const flagsOf = (command: CommandName): FlagName[] => flagsIn(...groupsOf(command));
 
-export interface FlagList {
+interface FlagList {
   /** Absent for the flags that come first, because they apply to the whole command. */
   heading: string | undefined;
   /** `usage` is a flag with its value, such as `--port N`, and `says` is Markdown. */

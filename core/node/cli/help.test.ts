@@ -22,7 +22,7 @@ test('a flag is described beside its name, or below a long one, under the headin
 });
 
 test('no Markdown reaches the terminal, and linked pages are named at the end', () => {
-  expect(help('serve')).toMatch(/\nSee docs\/commands\/serve.md, .* and docs\/faults.md\.$/);
+  expect(help('serve')).toMatch(/\nReference: docs\/commands\/serve.md, .*, docs\/faults.md$/);
   expect(allHelp()).not.toMatch(/`|\]\(/);
 });
 

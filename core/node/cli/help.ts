@@ -1,5 +1,4 @@
 /** Lays out `--help` for a terminal, from commands.ts and flags.ts. */
-import { formatList } from '../../text/sentence.ts';
 import { commands, commandsByPurpose } from './commands.ts';
 import { type CommandName, flagListsOf } from './flags.ts';
 
@@ -54,7 +53,7 @@ function commandHelp(name: CommandName, width: number): string[] {
     ...flagLists(name, width),
     `Exit status:\n${wrap(command.exitStatus, width, '', 2)}`,
     examples(command.examples),
-    wrap(`See ${formatList(pagesOn(name))}.`, width),
+    wrap(`Reference: ${pagesOn(name).join(', ')}`, width),
   ];
 }
 
