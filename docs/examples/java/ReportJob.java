@@ -9,6 +9,12 @@ import org.apache.zookeeper.KeeperException;
  * Two clients write a report under a Curator lock.
  *
  *     java ReportJob HOST:PORT [checked]
+ *
+ * With Debian's libcurator-recipes-java and libslf4j-java:
+ *
+ *     export CLASSPATH=/usr/share/java/curator-recipes.jar:/usr/share/java/slf4j-nop.jar:/tmp/job
+ *     javac -d /tmp/job ReportJob.java
+ *     npx zootrope try --check "/report under /lock" -- java ReportJob {hosts}
  */
 public class ReportJob {
     public static void main(String[] args) throws Exception {
