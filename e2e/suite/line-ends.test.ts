@@ -32,7 +32,7 @@ test.each<[string, (text: string) => unknown]>([
     'lessons/lease/keywords.txt',
     (keywords) => keywords.split(/,|\r?\n/).map((log) => matchLessons(log, [{ keywords }]).length),
   ],
-  ['docs/machines.md', (text) => manualHtml(text, { file: 'docs/machines.md', pages: new Map() })],
+  ['docs/machines/http.md', (text) => manualHtml(text, { file: 'docs/machines/http.md', pages: new Map() })],
 ])('%s reads the same with CRLF', (pattern, parse) => {
   expect.hasAssertions();
   for (const file of globSync(pattern, { cwd: root }))

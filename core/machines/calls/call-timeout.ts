@@ -25,15 +25,29 @@ import { types, type Clocked } from '../plan.ts';
 import { isMadeFor, forwardedCall, settled, turnedAway, failure } from './layer.ts';
 import type { Call, Cancel, Connected, Reconfigured, Settled, Addressed, LayerMessage } from './layer.ts';
 
+/** The defaults are those of the wrapper `timeout`. */
 export interface CallTimeoutInput extends Addressed {
-  /** The time until the bottom layer reports `connected`, if it does so. Includes waits on the way down. */
+  /**
+   * The time limit until the function calls `connected`, for which it needs {@link withContext}. The time includes
+   * waits in the wrappers inside.
+   */
   connectTimeoutMs?: number;
-  /** The time from then, or from the last part of the answer, to the next part. Without `progressed` events, to the end. */
+  /** The time limit from `connected`, or from the last `progressed`, to the next `progressed` or the result. */
   readTimeoutMs?: number;
-  /** For the whole call. The caller's deadline applies if it is sooner. */
+  /**
+   * The time limit for the whole call.
+   * @default 10 s, or the longer of the other two limits if that is more
+   */
   totalMs?: number;
-  /** Whether the caller's deadline applies and is passed on. */
+  /**
+   * Whether a call's `leftMs` applies, and is passed on.
+   * @default `kept`
+   */
   callersDeadline: 'kept' | 'ignored';
+  /**
+   * Whether a timeout aborts the function's signal, or lets the function run on.
+   * @default `cancels`
+   */
   onTimeout: 'cancels' | 'abandons';
 }
 

@@ -26,13 +26,27 @@ import { forbidsCopies, mayCopy } from './may-repeat.ts';
 
 type HedgeEvent = Clocked<LayerMessage>;
 
+/** The defaults are those of the wrapper `hedge`. The lessons use `hedgeDefaults`. */
 export interface HedgeInput extends Addressed {
-  /** Including the first. */
+  /**
+   * The number of copies, including the first.
+   * @default 2
+   */
   totalCalls: number;
-  /** After this long without an answer the next copy is made. */
+  /**
+   * How long to wait for an answer before the next copy is sent.
+   * @default 500 ms
+   */
   hedgingDelayMs: number;
-  /** Errors after which another copy may still succeed. Any other error ends the call. */
+  /**
+   * The classes of error after which another copy may still succeed. Any other error ends the call. By default, they
+   * are those that {@link retry} retries.
+   */
   nonFatal: 'anything' | readonly string[];
+  /**
+   * Whether to copy every call, or only one that is idempotent or has a key. If you set neither, every call is copied
+   * unless the wrapper recognises it as a write without a key. A call with `idempotent: false` is never copied.
+   */
   hedges: 'everything' | 'idempotent';
 }
 

@@ -14,30 +14,33 @@ export interface Addressed {
   name: string;
 }
 
-/** The caller receives `settled` exactly once, unless it cancels. */
+/** Begins a call. The caller receives `settled` exactly once, unless it cancels. */
 export interface Call {
   type: 'call';
-  /** Its id in the run: `ana#3`. Attempts that a policy makes for it are `ana#3.1`, `ana#3.2`. */
+  /** A unique ID, such as `ana#3`. The attempts that a machine makes for it are `ana#3.1`, `ana#3.2` and so on. */
   call: string;
-  /** The address that receives the outcome. */
+  /** The sender, which receives the outcome. A machine that passes a call on puts its own `name` here. */
   from: string;
-  /** The time left until the caller's deadline, if it has one. A policy passes on whatever remains. */
+  /** The time left until the caller's deadline. A machine passes on whatever remains. */
   leftMs?: number;
-  /** Whether doing it twice is as good as doing it once. */
+  /** Whether the call is safe to repeat. */
   idempotent?: boolean;
-  /** Identifies the caller's intent: the same for all attempts at one operation. */
+  /** The idempotency key, which is the same for all attempts at one operation. */
   key?: string;
-  /** Counted from 1. Set by policies that make several attempts. */
+  /** The number of the attempt, from 1. A machine that makes several attempts sets it. */
   attempt?: number;
-  /** The request's content, for layers that compare or store it. */
+  /** The request's content, for machines that compare or store it. */
   payload?: string;
 }
 
-/** The caller has stopped waiting. The call may still take effect, but its outcome isn't reported. */
+/** Says that the caller has stopped waiting. The call may still take effect, but its outcome isn't reported. */
 export interface Cancel {
   type: 'cancel';
   call: string;
-  /** A timeout above ended the call, so a breaker counts it as a failure. Other cancellations say nothing about the service. */
+  /**
+   * True if a timeout ended the call, which a breaker then counts as a failure. Other cancellations say nothing about
+   * the service.
+   */
   timedOut?: boolean;
 }
 
@@ -58,10 +61,11 @@ export function isMadeFor(call: string, other: string): boolean {
 /** Changes a running policy. Settings that it doesn't name are unchanged. */
 export type Reconfigured<Settings> = { type: 'reconfigured' } & Partial<Settings>;
 
+/** Answers a call. */
 export interface Settled {
   type: 'settled';
   call: string;
-  /** The address that made the call. */
+  /** The `from` of the call. */
   to: string;
   outcome: Outcome;
 }
@@ -80,6 +84,7 @@ export function turnedAway(asked: Asking, error: string): Settled {
   return settled(asked, failure(error, true));
 }
 
+/** The result in a {@link Settled} event. A failure has the fields of an {@link ErrorMeaning}. */
 export type Outcome = Success | Failure;
 
 export interface Success {
@@ -89,11 +94,11 @@ export interface Success {
 
 export interface Failure {
   type: 'failed';
-  /** In one word: `timeout`, `throttled`, `refused`, `reset`, `rejected` (by a breaker), `full`, `shed`, `cancelled`. */
+  /** The class of the error, such as `timeout`, `refused` or `invalid`. */
   error: string;
-  /** True: it certainly did not happen. False: it may have. */
+  /** True if the call certainly had no effect, and false if it may have had one. */
   definite: boolean;
-  /** The server's request not to retry sooner than this. */
+  /** The delay that the service asks for before the next attempt. */
   retryAfterMs?: number;
   /** Of a simulated HTTP error. */
   status?: number;

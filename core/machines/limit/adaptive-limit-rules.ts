@@ -42,8 +42,21 @@ export type LimitRule =
       window: number;
     };
 
+/**
+ * Adds one to the limit after a success, and multiplies it by `ratio` after a sign of overload, such as a timeout or a
+ * call slower than `timeoutMs`. Its value is
+ * `{ kind: 'aimd', start: 20, min: 1, max: 200, ratio: 0.9, timeoutMs: 5000 }`.
+ */
 export const aimd: LimitRule = { kind: 'aimd', start: 20, min: 1, max: 200, ratio: 0.9, timeoutMs: 5000 };
+/**
+ * Estimates the service's queue from the shortest round trip that it has seen, and keeps that queue small. Its value is
+ * `{ kind: 'vegas', start: 20, max: 1000, smoothing: 1, probe: 30 }`.
+ */
 export const vegas: LimitRule = { kind: 'vegas', start: 20, max: 1000, smoothing: 1, probe: 30 };
+/**
+ * Lowers the limit when a call takes more than `tolerance` times the average of the last `window` calls. Its value is
+ * `{ kind: 'gradient2', start: 20, min: 20, max: 200, smoothing: 0.2, tolerance: 1.5, queue: 4, window: 600 }`.
+ */
 export const gradient2: LimitRule = {
   kind: 'gradient2',
   start: 20,

@@ -23,6 +23,10 @@ import type { LimitRule } from './adaptive-limit-rules.ts';
 import { emptyBulkhead, bulkheadSetup, bulkheadStates, bulkheadValues, type BulkheadSettings } from './bulkhead.ts';
 
 export interface AdaptiveLimitInput extends BulkheadSettings {
+  /**
+   * How the limit changes: {@link aimd}, {@link vegas} or {@link gradient2}.
+   * @default `aimd` in the wrapper
+   */
   rule: LimitRule;
 }
 

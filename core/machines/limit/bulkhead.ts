@@ -46,11 +46,14 @@ import {
 } from './adaptive-limit-rules.ts';
 
 export interface BulkheadSettings extends Addressed {
-  /** How many calls may wait for a permit. May be 0. */
+  /**
+   * How many more calls may wait.
+   * @default 0 in a wrapper
+   */
   queueLength: number;
-  /** How long each may wait. If absent, only its own deadline limits it. */
+  /** How long a call may wait in that queue. By default, only its own deadline limits it. */
   maxWaitMs?: number;
-  /** Whether a call is refused at once when it could not be answered within its deadline. */
+  /** Whether a call fails at once with `shed` if it couldn't finish before its deadline. */
   sheds?: boolean;
 }
 
@@ -81,6 +84,7 @@ type BulkheadEffect = LayerMessage | { type: 'draw' };
 type Step = Plan<BulkheadState, BulkheadEffect>;
 
 export interface BulkheadInput extends BulkheadSettings {
+  /** How many calls may run at once. */
   maxConcurrent: number;
 }
 

@@ -29,10 +29,20 @@ import { epsilonMs, planAction, updates, noChange, recording, types, post } from
 import type { Clocked, Plan, Post } from '../plan.ts';
 
 export interface LimiterPolicyInput extends Addressed {
+  /**
+   * One of these. With an interval or window of `Infinity`, the quota never refills, and calls beyond it fail at once.
+   *
+   * - `{ kind: 'tokenBucket', capacity: 10, intervalMs: 100 }` allows a burst of 10 calls, and then one every 100 ms.
+   * - `{ kind: 'fixedWindow', quota: 10, windowMs: 1000 }` allows 10 calls in each whole second.
+   * - `{ kind: 'paced', intervalMs: 100, toleranceMs: 0 }` allows one call every 100 ms, or up to `toleranceMs` early.
+   */
   quota: Quota;
-  /** Whether all callers share the quota, or each has its own; `all` by default. */
+  /**
+   * Whether all callers share the quota, or each has its own. Only {@link limiterPolicyMachine} can tell callers apart.
+   * @default `all`
+   */
   per?: 'all' | 'caller';
-  /** How long a call may wait for its turn: unlimited if absent, and not at all if 0. */
+  /** How long a call may wait for its turn. There is no limit by default. */
   maxWaitMs?: number;
 }
 

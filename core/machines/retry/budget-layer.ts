@@ -20,9 +20,17 @@ import type { Call, Settled, Addressed, LayerMessage } from '../calls/layer.ts';
 import { types, type Clocked } from '../plan.ts';
 import { affordsRetry, applyToBudget, openingBalance, retryCost, type Balance, type RetryBudget } from './budget.ts';
 
+/** The defaults are those of the wrapper `retryBudget`. */
 export interface RetryBudgetInput extends Addressed {
+  /**
+   * A budget from a preset.
+   * @default that of {@link ratioBudget}
+   */
   budget: RetryBudget;
-  /** Failures that count against the budget: those that say that the server is unhealthy. */
+  /**
+   * The classes of error that cost tokens, in a budget that charges for failures, such as {@link grpcThrottling}.
+   * @default `anything`
+   */
   counts: 'anything' | readonly string[];
 }
 

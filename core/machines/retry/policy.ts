@@ -1,22 +1,74 @@
 import type { Backoff } from './backoff.ts';
 
-/** Which failures are retried, how often, and with what delays and deadline. */
+/**
+ * Says which failures are retried, how often, and within what time. The defaults are those of {@link retry} and
+ * {@link withRetry}. The machine has none, and reads an absent limit as no limit.
+ */
 export interface RetryPolicy {
-  /** Including the first, so 1 means no retry. May be Infinity. Libraries differ in what they count, hence the name. */
+  /**
+   * The number of attempts including the first, so 1 means no retry.
+   * @default 3
+   */
   totalCalls: number;
+  /**
+   * Sets the waits between attempts. The default is
+   * `{ kind: 'exponential', baseMs: 1000, factor: 2, windowCapMs: 10_000, jitter: 'full' }`, which waits up to 1 s,
+   * then up to 2 s, and never more than 10 s.
+   *
+   * | `kind` | fields | the wait |
+   * | --- | --- | --- |
+   * | `none` | | is 0 |
+   * | `fixed` | `baseMs` | is constant |
+   * | `linear` | `baseMs`, `incrementMs` | grows by the increment |
+   * | `exponential` | `baseMs`, `factor` | grows by the factor |
+   * | `listed` | `delaysMs` | is each in turn, and the last repeats |
+   * | `decorrelated` | `baseMs`, `factor`, `capMs` | is random, from the base to `factor` times the last wait |
+   * | `smooth` | `medianMs`, `factor`, `capMs` | is random and grows, as in the .NET library Polly |
+   * | `compounding` | `baseMs`, `factor`, `spread`, `capMs` | is `factor` times the last, up to `capMs`, then varied by the fraction `spread` |
+   *
+   * `fixed`, `linear` and `exponential` take further fields, which apply in this order:
+   *
+   * - `windowCapMs` and `floorMs` set the wait's maximum and minimum.
+   * - `jitter` makes the wait random, so that clients that failed together don't retry together. `'full'` picks a time
+   *   between `floorMs` (or 0) and the wait, and `'equal'` between half and all of it. `{ plusMs }` adds up to that
+   *   much, `{ times: [from, to] }` multiplies by a number in that range, and `{ stepMs }` picks a multiple of the step
+   *   below the wait. The default is `'none'`.
+   * - `round` is `'down'` or `'nearest'`, for whole milliseconds.
+   * - `capMs` sets the final maximum.
+   */
   backoff: Backoff;
-  /** The timeout of each attempt, which may still have taken effect. If absent: 10 s in a wrapper, no limit in the machine. */
+  /**
+   * The time limit for each attempt.
+   * @default 10 s
+   */
   tryTimeoutMs?: number;
-  /** For all attempts and waits together. The caller's deadline applies if it is sooner. */
+  /**
+   * The time limit for all attempts and waits together.
+   * @default 30 s, or `tryTimeoutMs` if that is longer
+   */
   deadlineMs?: number;
-  /** Whether the caller's deadline applies and is passed on. */
+  /**
+   * Whether a call's `leftMs` applies, and is passed on.
+   * @default `kept`
+   */
   callersDeadline: 'kept' | 'ignored';
+  /**
+   * The classes of error to retry, as {@link ErrorMeaning} names them.
+   * @default `timeout`, `throttled`, `refused`, `reset`, `full`, `shed`, `unavailable` and `error`
+   */
   retryOn: 'anything' | readonly string[];
-  /** Whether a call that may have taken effect is always retried, or only if it is idempotent or has a key. */
+  /**
+   * Whether an attempt that may have taken effect is always repeated, or only if the call is idempotent or has a key.
+   * If you set neither, an error that the work throws is retried, but not a timeout, or a request that the wrapper
+   * recognises as a write.
+   */
   whenUnsure: 'always' | 'ifIdempotent';
-  /** Whether the server's Retry-After is ignored, used `instead` of the next wait, or `added` to it. */
+  /**
+   * Whether the delay that a server asks for is ignored, used instead of the next wait, or added to it.
+   * @default `added`
+   */
   retryAfter: 'ignored' | 'instead' | 'added';
-  /** The error to report after the last attempt, which hides the cause. By default, the last failure is reported. */
+  /** A class of error to report after the last attempt, in place of that attempt's own error. */
   exhaustedAs?: string;
 }
 

@@ -2,18 +2,21 @@
 
 import { ArgumentError, refuse } from '../wire/argument-error.ts';
 
-/** What `withContext` passes to a function, before the caller's arguments. */
+/** What {@link withContext} passes to your function. */
 export interface CallContext {
-  /** Aborts when the caller no longer waits for this call. */
+  /** Aborts when the attempt times out or is cancelled. */
   readonly signal: AbortSignal;
-  /** The call's name: `call#3.1` is a retry policy's first attempt at `call#3`. */
+  /** The attempt's name. `call#3.1` is a retry's first attempt at `call#3`. */
   readonly call: string;
   /**
-   * Call it once connected, before sending anything. A `timeout` with a `connectTimeoutMs` then knows that a call that
-   * ended earlier certainly did not happen. Does nothing after the call has ended.
+   * Call this once you have connected, before you send anything. A `timeout` with `connectTimeoutMs` then knows that a
+   * call that ended earlier had no effect.
    */
   readonly connected: () => void;
-  /** Call it for each part of the response, to restart a `readTimeoutMs`. Does nothing after the call has ended. */
+  /**
+   * Call this for each part of the response, to restart `readTimeoutMs`. Like `connected`, it does nothing after the
+   * call has ended.
+   */
   readonly progressed: () => void;
 }
 
@@ -23,7 +26,15 @@ type ContextWork = (context: CallContext, ...args: unknown[]) => unknown;
 /** The functions that `withContext` has returned, with those that it was given. */
 export const contextTakers = new WeakMap<object, ContextWork>();
 
-/** Gives a function the context of each attempt: `retry(withContext(({ signal }, path) => readFile(path, { signal })))`. */
+/**
+ * Gives your function the context of each attempt, before the caller's arguments. Without it, a function gets exactly
+ * the arguments that the caller passed.
+ *
+ * Pass the result directly to a wrapper or to {@link http}; calling it yourself throws a `TypeError`. The work of an
+ * actor such as {@link withRetry} gets its signal in {@link WorkArgs} instead.
+ *
+ * @see docs/machines/functions.md#cancel-a-call
+ */
 export function withContext<Args extends unknown[], Result>(
   work: (context: CallContext, ...args: Args) => Result,
 ): (...args: Args) => Result {

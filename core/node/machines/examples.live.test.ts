@@ -18,9 +18,7 @@ test('the inspector gets the whole statechart, and every state', async () => {
   const offline = `import { createInspector } from '@statelyai/inspect';
     const createInspectorServer = () => {};
     const createWebSocketInspector = (options) => createInspector({ send: (event) => console.log(JSON.stringify(event)) }, options);`;
-  const example = readPage('docs/machines/inspector.md').blocks.find(({ code }) =>
-    code.includes('createInspectorServer'),
-  );
+  const example = readPage('docs/machines/xstate.md').blocks.find(({ code }) => code.includes('createInspectorServer'));
   const code = example!.code.replaceAll(/^import .*@statelyai.*$/gm, '').replace('5000', '5');
   const lines = (await nodeIn(project.folder, '--input-type=module', '--eval', offline + code)).stdout
     .trim()

@@ -1,4 +1,4 @@
-/** `zootrope/machines`: the lessons' machines for XState, and as policies around an async function. See docs/reference/machines.md. */
+/** `zootrope/machines`: the lessons' machines for XState, and as policies around an async function. See docs/api/machines.md. */
 
 export {
   adaptiveLimit,

@@ -26,13 +26,21 @@ import { isVisibleWrite } from './request-method.ts';
 import { Stack, type Prepare } from './work.ts';
 import { needingVersion5, requireVersion5 } from './xstate-version.ts';
 
+/**
+ * The one argument of a function that is the work of {@link withRetry}, {@link withBreaker} or {@link withLock}. To
+ * type the actor's input, annotate the parameter, as in `({ input }: WorkArgs<string>) => …`.
+ */
 export interface WorkArgs<Input = NonReducibleUnknown> {
+  /** The `input` of your `invoke`. */
   input: Input;
-  /** Aborts when the invoking state is left, the attempt times out, or the lock is lost. */
+  /** Aborts when the invoking state is left, the attempt times out, or the lock is in doubt. */
   signal: AbortSignal;
-  /** Counted from 1 by the nearest `withRetry`, unless a machine lies between. */
+  /**
+   * The number of this attempt of the nearest `withRetry`, from 1. The count doesn't reach into a machine that is the
+   * work.
+   */
   attempt: number;
-  /** The same as `fencingToken(self)`. */
+  /** The lock's fencing token. Reading it outside `withLock` throws a `TypeError`. */
   readonly token: number;
 }
 
@@ -65,7 +73,14 @@ type Fenced = AnyActorRef & { zootropeToken?: number };
 
 const lostRequest = "http(…) got {} as input: a snapshot can't store a Request, so pass data and build it in the work";
 
-/** Retries the work, with the options and defaults of `retry`. */
+/**
+ * Returns actor logic that tries the work again if it fails. The actor fails with the last attempt's error, or with a
+ * {@link PolicyError} if a time limit ended the call.
+ *
+ * @param work A function of {@link WorkArgs}, a promise actor, a machine that finishes, or `http(fetch)`.
+ * @param options Any part of {@link RetryPolicy} and {@link StackOptions}.
+ * @see docs/machines/xstate.md
+ */
 export function withRetry<Output, Input = NonReducibleUnknown>(
   work: InvokedWork<Input, Output>,
   options?: Parameters<typeof retry>[1],
@@ -73,7 +88,14 @@ export function withRetry<Output, Input = NonReducibleUnknown>(
   return actorOfPolicy('retry', work, retry(attemptOf(work, 'withRetry', options), options));
 }
 
-/** Puts one breaker, with the options of `circuitBreaker`, in front of all invocations. */
+/**
+ * Returns actor logic that puts a circuit breaker in front of the work. All invocations share that breaker, and fail
+ * with `rejected` while it is open. The logic's property `breaker` has the state, the commands and the `subscribe` of a
+ * {@link CircuitBreaker}.
+ *
+ * @param work The same as for {@link withRetry}.
+ * @param options The same as for {@link circuitBreaker}.
+ */
 export function withBreaker<Output, Input = NonReducibleUnknown>(
   work: InvokedWork<Input, Output>,
   options?: Parameters<typeof circuitBreaker>[1],
@@ -185,7 +207,13 @@ export function isActorLogic(value: unknown): value is AnyActorLogic {
   return typeof (value as Partial<AnyActorLogic> | undefined)?.getInitialSnapshot === 'function';
 }
 
-/** The token of the nearest `withLock` around an actor. @throws {TypeError} if there is none: a write would only look fenced. */
+/**
+ * Returns the fencing token of the nearest {@link withLock} around an actor. Work that is a plain function gets the
+ * same number as `token`.
+ *
+ * @throws {TypeError} outside `withLock`, because a write without a token would only look protected.
+ * @see docs/machines/locks.md#protect-writes-with-the-fencing-token
+ */
 export function fencingToken(self: AnyActorRef): number {
   const token = tokenAround(self);
   if (token === undefined) throw new TypeError('only work inside withLock has a token');

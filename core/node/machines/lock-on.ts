@@ -13,11 +13,29 @@ import { lockWiring, type LockWiring } from './lock-wiring.ts';
 import type { SessionActor } from './session-on.ts';
 import { standalone, type Standalone } from './standalone.ts';
 
-export type LockOnInput = Pick<LockInput, 'path'> &
-  Partial<Pick<LockInput, 'contender' | 'permits' | 'acquireWithinMs' | 'reentrant' | 'revocable'>> & {
-    /** For every znode that the lock creates. By default, anyone may do anything. */
-    acl?: Acl[] | undefined;
-  };
+/** The input of a {@link lockOn} actor. */
+export interface LockOnInput {
+  /** The lock's znode, such as `/jobs/nightly`. It is created if it is missing. */
+  path: string;
+  /**
+   * A name without a slash, which becomes part of this holder's znode.
+   * @default `actor`
+   */
+  contender?: string;
+  /**
+   * How many may hold the lock at once. More than one make it a semaphore.
+   * @default 1
+   */
+  permits?: number;
+  /** How long acquiring the lock may take. There is no limit by default. */
+  acquireWithinMs?: number;
+  /** Whether the holder may acquire the lock again. It must then release the lock as many times. */
+  reentrant?: boolean;
+  /** Whether the holder emits `unwelcome` when another client asks it to release the lock. */
+  revocable?: boolean;
+  /** The permissions of the znodes that the lock creates. By default, anyone may do anything. */
+  acl?: Acl[] | undefined;
+}
 
 /**
  * The options that `lockOn` and `withLock` share.
@@ -49,9 +67,21 @@ export type LockActor = ActorRefFrom<SessionLock>;
 let lockCount = 0;
 
 /**
- * The lock machine on a session, taking the same lock as `withLock`. When its actor stops, it releases the lock or leaves the queue.
+ * Returns {@link lockMachine}, wired to a session, so that you can acquire and release the lock yourself. With one
+ * permit it takes the same lock as {@link withLock}, and with more it takes the client's semaphore.
  *
- * @param session an actor of `sessionOn`, or the `systemId` of one.
+ * - The lock becomes `doubtful` when its session is disconnected. It also does when no quorum confirms the session,
+ *   although the session's actor then stays `connected`.
+ * - The lock becomes `lost` when its session ends, or someone deletes its znode.
+ * - Beside another library's incompatible lock, `acquire` fails with `intruded`. If such a lock appears later, yours
+ *   emits `intruded`, and stays `doubtful` until you release it.
+ *
+ * Stopping the actor releases the lock, or leaves its queue. The lock repeats a refused release, and emits `released`
+ * only when its znode is gone. The actor can't be restored from a snapshot. It fails with a `TypeError` if its
+ * {@link LockOnInput} is invalid, or if no session has the `systemId`.
+ *
+ * @param session A running actor of {@link sessionOn}, or its `systemId`.
+ * @see docs/machines/locks.md#acquire-and-release-a-lock-yourself
  */
 export function lockOn(session: SessionActor | string): SessionLock {
   if (typeof session !== 'string') findSession(session, undefined, 'lockOn');

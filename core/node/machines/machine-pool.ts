@@ -31,13 +31,13 @@ export interface StackedPolicy {
   stalls: StallMeter | undefined;
 }
 
-/** A policy has changed its state. */
+/** What the `subscribe` of a {@link Policy} passes to its listener. */
 export interface StateChange {
-  /** Such as `breaker`. */
+  /** The wrapper that changed its state, such as `breaker`. */
   policy: string;
   from: string;
   to: string;
-  /** Milliseconds since the policies were created. */
+  /** The milliseconds since the wrappers were created. */
   atMs: number;
 }
 

@@ -36,39 +36,63 @@ import type { ArgumentsOf, InnermostOf, MoreSignatures, WorkFunction } from './w
 
 const { amount, callersDeadline, optionals, someErrors, wrapperOptions } = schemas;
 
+/** The function that a wrapper returns. It has the parameters of your function, and returns a promise. */
 export interface Policy<F extends WorkFunction> {
   (...args: ArgumentsOf<F>): Promise<Awaited<ReturnType<F>>>;
-  /** The same policy, with extra options for its calls. */
+  /** Returns the same function with extra options for its calls, as in `quote.with({ signal })('ACME')`. */
   with(options: CallOptions): (...args: ArgumentsOf<F>) => Promise<Awaited<ReturnType<F>>>;
-  /** Listens to state changes of every policy in the stack. @returns a function that stops listening. */
+  /**
+   * Calls the listener whenever one of the nested breakers or limits changes its state, and returns a function that
+   * unsubscribes. Retries, timeouts and hedges have a state for each call, and only `onRecord` reports those.
+   *
+   * The listener isn't told the current state, so a Svelte store needs
+   * `readable(breaker.state, (set) => breaker.subscribe(() => set(breaker.state)))`.
+   */
   subscribe(listener: (change: StateChange) => void): () => void;
-  /** The stack's current machines, for replaying its records. */
+  /**
+   * Returns the machines behind the nested wrappers with their inputs, for replaying the records of `onRecord`. A
+   * retry, timeout or hedge has a machine for each concurrent call. It keeps 256 of them for later calls, or all of
+   * them if you set `onRecord`.
+   */
   actors(): Actors;
   /** Exists only as a type, for the next wrapper. With `object`, it has no say in which policy can stand for another. */
   readonly '~work'?: InnermostOf<F> | object;
 }
 
-/** Options for the whole stack. `meaningOf` applies only on the innermost policy. */
+/**
+ * Options that every wrapper takes, as do {@link withRetry} and {@link withBreaker}. They apply to the whole _stack_,
+ * which means all the wrappers that are nested around one function.
+ */
 export interface StackOptions {
-  /** Classifies an error that the function throws. By default, goes by Node's error codes and HTTP status codes. */
+  /**
+   * Classifies your function's errors, in place of the built-in rules. Give it to the innermost wrapper, because an
+   * error is classified only once. If it throws, the attempt fails as `unclassified`, with an `AggregateError` that
+   * holds both errors.
+   */
   meaningOf?: (thrown: unknown) => ErrorMeaning;
-  /** Called with every step of every machine, as a trace record. */
+  /** Is called with each step of each machine in the stack, as a record of a trace. */
   onRecord?: (record: TraceRecord) => void;
 }
 
+/**
+ * A _closed_ breaker lets calls through, and an _open_ one rejects them. After a while it becomes _half-open_, and lets
+ * a few trial calls decide between the two. The other three states follow a command of {@link CircuitBreaker}.
+ */
 export type BreakerState = 'closed' | 'open' | 'halfOpen' | 'isolated' | 'disabled' | 'observing';
 
+/** The function that {@link circuitBreaker} returns. It has the breaker's state, and commands that override it. */
 export interface CircuitBreaker<F extends WorkFunction> extends Policy<F> {
+  /** The current state. By default, a breaker whose open time is over stays `open` until the next call arrives. */
   readonly state: BreakerState;
-  /** Rejects every call until the next manual command. */
+  /** Rejects every call until the next command. */
   isolate(): void;
-  /** Allows every call, without recording outcomes. */
+  /** Lets every call through, and counts none. */
   disable(): void;
-  /** Allows every call, and records outcomes. */
+  /** Lets every call through, and counts the outcomes. */
   observe(): void;
-  /** Opens the breaker. */
+  /** Opens the breaker, as too many failures would. */
   trip(): void;
-  /** Closes the breaker and clears its history. */
+  /** Closes the breaker, and clears its history. */
   reset(): void;
 }
 
@@ -82,7 +106,14 @@ const breakerOptions = wrapperOptions(
   { fallback: "catch the error 'rejected' instead", timeout: 'put timeout(…) inside the breaker, or set slowMs' },
 );
 
-/** @param options either complete `rules`, such as a preset's, or changes to the corrected rules. */
+/**
+ * Stops calling the function for a while once too many calls have failed or been slow. While the breaker is open, calls
+ * fail with `rejected`.
+ *
+ * @param options Either {@link BreakerCorrectedOptions}, or a preset's complete rules, as in `{ rules: opossum() }`.
+ * @returns a {@link CircuitBreaker}.
+ * @see docs/machines/functions.md#add-a-retry-and-a-circuit-breaker
+ */
 export function circuitBreaker<F extends WorkFunction>(
   work: F,
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
@@ -113,8 +144,21 @@ const retryOptions = wrapperOptions(
 );
 
 /**
- * Retries after transient errors; by default three calls with full jitter. Work that has timed out, and a request that
- * writes, are repeated only if the caller has said that this is safe.
+ * Calls the function again if it fails. The call fails with the last attempt's error, or with `timeout` if a time limit
+ * ended it. An attempt that has timed out, and a request that writes, are repeated only if you have said that this is
+ * safe.
+ *
+ * @see docs/machines/idempotency.md
+ * @example
+ * ```js
+ * import { retry } from 'zootrope/machines';
+ *
+ * export const quote = retry(async () => 42, {
+ *   totalCalls: 5,
+ *   tryTimeoutMs: 2000,
+ *   backoff: { kind: 'exponential', baseMs: 100, factor: 2, jitter: 'full' },
+ * });
+ * ```
  */
 export function retry<F extends WorkFunction>(
   work: F,
@@ -139,7 +183,10 @@ const budgetOptions = wrapperOptions(
   optionals({ budget: schemas.budget, counts: someErrors }) satisfies EntriesFor<RetryBudgetInput>,
 );
 
-/** Goes between a retry and the layers below, and limits retries to a share of the calls. */
+/**
+ * Limits retries to a share of all calls. Put it inside the retry, as in `retry(retryBudget(work))`. When the budget is
+ * used up, the retry ends with your function's last error.
+ */
 export function retryBudget<F extends WorkFunction>(
   work: F,
   options: Without<RetryBudgetInput> = {},
@@ -157,10 +204,10 @@ const bulkheadOptions = wrapperOptions({
   ...schemas.queueEntries,
 } satisfies EntriesFor<BulkheadInput>);
 
-/** Limits the number of concurrent calls. */
+/** Limits how many calls run at once. A call fails with `full` if the queue is full, or if it has waited too long. */
 export function bulkhead<F extends WorkFunction>(
   work: F,
-  options: Without<BulkheadInput> & { maxConcurrent: number },
+  options: Without<BulkheadInput> & Pick<BulkheadInput, 'maxConcurrent'>,
 ): MoreSignatures<F> & Policy<F> {
   const given = ownOptions('bulkhead', bulkheadOptions, work, options);
   checkQueue('bulkhead', given);
@@ -172,7 +219,7 @@ const limitOptions = wrapperOptions({
   ...schemas.queueEntries,
 } satisfies EntriesFor<AdaptiveLimitInput>);
 
-/** Adapts the concurrency limit to what the service can handle. */
+/** Works like {@link bulkhead}, but adjusts its limit to what the service can handle. */
 export function adaptiveLimit<F extends WorkFunction>(
   work: F,
   options: Without<AdaptiveLimitInput> = {},
@@ -192,7 +239,10 @@ const rateOptions = wrapperOptions({
   ...optionals({ per: oneOf('all', 'caller'), maxWaitMs: amount }),
 } satisfies EntriesFor<LimiterPolicyInput>);
 
-/** Limits the rate of calls. */
+/**
+ * Limits how often calls start. A call waits for its turn. If that would take longer than `maxWaitMs` or the call's
+ * deadline, the call fails at once with `throttled` and a `retryAfterMs`.
+ */
 export function rateLimit<F extends WorkFunction>(
   work: F,
   options: Without<LimiterPolicyInput> & Pick<LimiterPolicyInput, 'quota'>,
@@ -214,8 +264,8 @@ const timeoutOptions = wrapperOptions(
 );
 
 /**
- * Abandons a call that takes too long, and aborts its signal; 10 s in total by default. `connectTimeoutMs` is for a
- * function that reports `connected`, and `readTimeoutMs` for one that reports `progressed` (see CallContext).
+ * Fails a call with `timeout` if it takes too long. Your function stops only if it uses the signal from
+ * {@link withContext}.
  */
 export function timeout<F extends WorkFunction>(
   work: F,
@@ -243,8 +293,8 @@ const hedgeOptions = wrapperOptions(
 );
 
 /**
- * Sends a second call when the first is slow, and takes the first answer. A request that writes is copied only if the
- * caller has said that this is safe.
+ * Sends another copy of a slow call, and takes the first answer. Every copy may take effect, so hedge only work that is
+ * safe to repeat.
  */
 export function hedge<F extends WorkFunction>(
   work: F,

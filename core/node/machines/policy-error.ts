@@ -16,14 +16,27 @@ export function openForSlowness(slowMs: number): string {
   return `${reasons['rejected']}, because too many calls were slow (slowMs is ${slowMs})`;
 }
 
-/** A policy ended the call. Errors that the function throws are not wrapped. */
+/**
+ * The error of a call that a wrapper or a lock ended. Your function's own errors reach the caller unchanged.
+ *
+ * | `error` | cause |
+ * | --- | --- |
+ * | `rejected` | The breaker is open. The message names `slowMs` if slow calls opened it. |
+ * | `timeout` | The call took too long. The message names the option that limited it. |
+ * | `full` | There are too many calls at once. |
+ * | `shed` | The call couldn't have finished before its deadline. |
+ * | `throttled` | The rate limit was reached. |
+ * | `overBudget` | The retry budget is used up. |
+ * | `cancelled` | The caller is no longer waiting. |
+ * | `unavailable` | A repeated HTTP write collided with an earlier attempt. |
+ */
 export class PolicyError extends Error {
   override readonly name = 'PolicyError';
-  /** In one word: `rejected` by a breaker, `full`, `timeout`, `shed`, `throttled`, `overBudget`, `cancelled`, a `lost` lock. */
+  /** The reason, from the table above or from that of {@link withLock}. */
   readonly error: string;
-  /** True: it certainly did not happen. False: it may have. */
+  /** True if the call certainly had no effect, and false if it may have had one. */
   readonly definite: boolean;
-  /** How long to wait before retrying, if known. */
+  /** How long to wait before retrying, if that is known. */
   readonly retryAfterMs: number | undefined;
 
   constructor({ error, definite, retryAfterMs }: Omit<Failure, 'type'>, reason = reasons[error] ?? 'the call failed') {
@@ -39,7 +52,28 @@ export function cancelled(): PolicyError {
   return new PolicyError({ error: 'cancelled', definite: false });
 }
 
-/** What an error says about the call. */
+/**
+ * What an error says about its call. `meaningOf` returns one. Without `meaningOf`, these rules apply:
+ *
+ * | the error has | class | `definite` |
+ * | --- | --- | --- |
+ * | its own `error` and `definite` | as given | as given |
+ * | `status` 429 | `throttled` | yes |
+ * | `status` 408 | `timeout` | no |
+ * | any other `status` from 400 to 499 | `invalid` | no |
+ * | `status` 500 or above | `unavailable` | no |
+ * | `code` `ECONNREFUSED`, `ENOTFOUND` or `EAI_AGAIN` | `refused` | yes |
+ * | `code` `ECONNRESET` or `EPIPE` | `reset` | no |
+ * | `code` `ETIMEDOUT`, or `name` `TimeoutError` or `AbortError` | `timeout` | no |
+ * | the type `ReferenceError`, or a code such as `ERR_INVALID_URL` for a request that can't be sent | `invalid` | no |
+ * | anything else, such as a network code only in `cause` | `error` | no |
+ *
+ * A returned response with the status 408, 429 or 5xx is a failure too, and so is `Response.error()`. Neither is
+ * `definite`. Nor is any failure inside {@link http}, because it may follow a redirect from a POST that took effect.
+ *
+ * The AWS SDK reports throttling as a 400 or 403, so its 4xx errors are retried and counted. Only its 404, and its
+ * validation and serialization errors, are `invalid`.
+ */
 export type ErrorMeaning = Pick<Failure, 'error' | 'definite' | 'retryAfterMs'>;
 
 /** The system errors that show what happened to the request. */

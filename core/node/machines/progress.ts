@@ -15,7 +15,19 @@ export interface WorkProgress {
 const progressed = 'zootrope.progressed';
 const noProgress: WorkProgress = Object.freeze({});
 
-/** Reads a snapshot of `withLock`, `withRetry` or `withBreaker`. Empty once that has ended, and for a plain promise actor. */
+/**
+ * Reads the progress from a snapshot of a {@link withRetry}, {@link withBreaker} or {@link withLock} actor. The result
+ * has a field for each wrapper that the work is inside:
+ *
+ * - `lock` has a `state`, which is `waiting` or `held`.
+ * - `retry` has `totalCalls`, the number of the latest `attempt`, and a `state`, which is `trying` or `waiting`.
+ *
+ * Of two nested retries or locks, you see the inner one. If the work is a machine, the progress of the actors that it
+ * invokes goes to that machine instead. The result is empty once the actor has ended, and for any other actor. Progress
+ * isn't saved in a persisted snapshot.
+ *
+ * @see docs/machines/xstate.md#show-progress
+ */
 export function progressOf(snapshot: Snapshot<unknown> | undefined): WorkProgress {
   return (snapshot as { context?: { progress?: WorkProgress } } | undefined)?.context?.progress ?? noProgress;
 }

@@ -16,14 +16,26 @@ import type { Evidence, RepeatSettings, Safety } from './repeats.ts';
 import { isVisibleWrite } from './request-method.ts';
 import { endsOnlyAttempt, expiryReason, followLimits, type LimitedCall, type TimeLimit } from './time-limits.ts';
 
+/** The options of single calls, which you pass to the `with` of a {@link Policy}. */
 export interface CallOptions {
-  /** Cancels the call: it rejects with the signal's reason, and the function's own signal aborts. */
+  /**
+   * Cancels the call, which then rejects with the signal's reason. The signal of a ZooKeeper lock checks the clock
+   * before each attempt.
+   */
   signal?: AbortSignal;
-  /** The caller's own deadline, from now. */
+  /**
+   * The time left until your own caller's deadline. It needs a wrapper that keeps a deadline, such as `timeout` or
+   * `retry`.
+   */
   leftMs?: number;
-  /** Whether doing it twice is as good as doing it once. */
+  /**
+   * Whether the call is safe to repeat. With `false`, a call that may have taken effect is never repeated, whatever
+   * `key` and the wrappers' options say.
+   */
   idempotent?: boolean;
-  /** Identifies the caller's intent: the same for all attempts at one operation. */
+  /**
+   * The operation's idempotency key, which marks the call as safe to repeat. Your function must send the key itself.
+   */
   key?: string;
 }
 

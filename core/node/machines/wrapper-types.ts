@@ -101,10 +101,13 @@ type SignaturesBeyondPolicy<F extends WorkFunction> = 0 extends 1 & F
         : WithSignatures<WrappedSignatures<F>>;
 
 /**
- * What a `Policy`, which has one signature, lacks of a function that is overloaded or generic. For any other, it adds nothing.
- * The `infer` keeps TypeScript from inferring `F` from the place where the result is used.
+ * The further signatures of a wrapper around an overloaded or generic function, such as `axios`. You never need to
+ * write this type. Type parameters are kept if the function returns a plain promise and doesn't come from
+ * {@link withContext}, and otherwise become `unknown`.
  */
-export type MoreSignatures<F> = [F] extends [infer Work extends WorkFunction] ? SignaturesBeyondPolicy<Work> : unknown;
+export type MoreSignatures<F> =
+  // The `infer` keeps TypeScript from inferring `F` from the place where the result is used.
+  [F] extends [infer Work extends WorkFunction] ? SignaturesBeyondPolicy<Work> : unknown;
 
 /** As the type of `this`, it rules an overload out for any other function. TypeScript first tries a generic one as any WorkFunction. */
 export type IfOverloadedOrGeneric<F> = WorkFunction extends F

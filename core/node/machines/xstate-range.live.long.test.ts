@@ -16,7 +16,7 @@ const manifestIn = (folder: string) => JSON.parse(readFileSync(join(root, folder
 const ends = ['e2e/node_modules/xstate-oldest', 'e2e/node_modules/xstate-newest'];
 const ours = manifestIn('.');
 /** The guides that depend most on XState. */
-const guides = ['job-under-a-lock', 'machine-as-work', 'hold-a-lock', 'progress', 'run-alone', 'time-and-randomness'];
+const guides = ['machines/xstate', 'machines/locks', 'machines/testing', 'api/bare-machines'];
 
 const usualTraces = new Map<string, string>();
 
@@ -53,7 +53,7 @@ describe.each(ends)('%s', (end) => {
 
   test.for(guides)('the examples of the guide %s do what it says', needs(startableZooKeeper), async (guide) => {
     const replaced = { zootrope: join(project, 'node_modules/zootrope'), xstate: join(root, end) };
-    expect(await followPage(readPage(`docs/machines/${guide}.md`), false, replaced)).toEqual([]);
+    expect(await followPage(readPage(`docs/${guide}.md`), false, replaced)).toEqual([]);
   });
 
   test('the actors are typed, and mistakes are errors', async () => {

@@ -1,6 +1,6 @@
 /**
  * `zootrope/machines/zookeeper`: the session and lock machines on a real ensemble. An entry point of its own, so that
- * `zootrope/machines` needs no sockets. See docs/reference/machines-zookeeper.md.
+ * `zootrope/machines` needs no sockets. See docs/api/machines-zookeeper.md.
  */
 
 export { fencingToken } from './invoked.ts';
