@@ -66,14 +66,13 @@ function optionList(symbol: ts.Symbol, reference: Reference): string {
   return members.some(isDocumented) ? memberList(symbol, members, 'The options also include', reference) : '';
 }
 
-/** Members that have an entry of their own are left out, and so are those of a base type that has one. */
+/** A member is explained once: under its own heading, under the type that declares it, or else in this list. */
 function memberList(symbol: ts.Symbol, members: readonly ts.Symbol[], includes: string, reference: Reference): string {
   const hasEntry = entryTest(reference);
   const baseOf = ({ declarations }: ts.Symbol): ts.Symbol | undefined => {
     const owner = ts.findAncestor(declarations![0]!.parent, (node) => ts.isStatement(node)) as ts.DeclarationStatement;
     const base = owner.name && checker.getSymbolAtLocation(owner.name);
-    if (!base || base === symbol || !(base.flags & ts.SymbolFlags.Type) || !hasEntry(base)) return undefined;
-    return membersOf(typeOf(base)).every(({ name }) => members.some((each) => each.name === name)) ? base : undefined;
+    return base && base !== symbol && base.flags & ts.SymbolFlags.Type && hasEntry(base) ? base : undefined;
   };
   // An error's `name` only repeats its heading, unless a comment says more.
   const isNoise = (member: ts.Symbol) =>
@@ -81,10 +80,17 @@ function memberList(symbol: ts.Symbol, members: readonly ts.Symbol[], includes: 
   const items = members
     .filter((member) => !baseOf(member) && !hasEntry(member) && !isNoise(member))
     .map((member) => memberItem(member, reference));
-  const bases = [...new Set(members.flatMap((member) => baseOf(member) ?? []))];
-  const inherited = bases.map((base) => linkTo(base.name, reference, base)).join(' and ');
-  return paragraphs([items.join('\n'), inherited && `${includes} everything in ${inherited}.`]);
+  const inherited = [...new Set(members.flatMap((member) => baseOf(member) ?? []))].map((base) => {
+    const names = members.filter((member) => baseOf(member) === base).map(({ name }) => name);
+    const isWhole = membersOf(typeOf(base)).every(({ name }) => members.some((member) => member.name === name));
+    const part = isWhole ? 'everything in' : `${listed(names.map((name) => `\`${name}\``))} from`;
+    return `${part} ${linkTo(base.name, reference, base)}`;
+  });
+  const sentence = `${includes} ${listed(inherited)}.`;
+  return paragraphs([items.join('\n'), inherited.length > 0 ? sentence : '']);
 }
+
+const listed = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
 function memberItem(member: ts.Symbol, reference: Reference): string {
   const code = (text: string): string => (text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``);

@@ -1,33 +1,48 @@
-import { expect, test } from 'vitest';
-import { pageFiles, readPage } from './read-page.ts';
-import { lackOf, requiredEntries, staleSignatures } from './reference.ts';
+/** The pages in docs/api say what the built package's declarations and doc comments say. */
+import { describe, expect, test } from 'vitest';
+import { readPage } from './read-page.ts';
+import { entriesOf, gapsIn, generatedPage, referencePages } from './reference.ts';
 
-const pages = pageFiles().map((file) => readPage(file));
-const entries = requiredEntries();
+const pages = referencePages();
+const machines = pages.find(({ file }) => file === 'docs/api/machines.md')!;
 
-test('every export, fixture, command and name in a design has a heading, a signature and an example', () => {
-  const kinds = ['withLock', 'ZooKeeper', 'zootrope/remark', 'zooServiceOptions', 'zootrope site', 'at', 'fault.kill'];
-  expect(entries.map(({ name }) => name)).toEqual(expect.arrayContaining(kinds));
-  expect(entries.flatMap((entry) => lackOf(entry, pages) ?? [])).toEqual([]);
+/** @returns the page about machines with one change, and the whole reference around it. */
+function edited(before: string, after: string) {
+  expect(machines.markdown).toContain(before);
+  const page = readPage(machines.file, machines.markdown.replace(before, after));
+  return { page, all: pages.map((other) => (other === machines ? page : other)) };
+}
+
+describe.each(pages)('$file', (page) => {
+  test('is what "npm run manual -- --update" would write', async () => {
+    expect(page.markdown).toBe(await generatedPage(page, pages));
+  });
+
+  test('has a heading and a doc comment for every export', () => {
+    expect(gapsIn(pages, [page])).toEqual([]);
+  });
 });
 
-test('the signatures are those that the package declares', () => {
-  expect(pages.flatMap((page) => staleSignatures(page, false))).toEqual([]);
+test('a page that differs from a doc comment is written anew, and keeps its introduction', async () => {
+  const { page, all } = edited('The default is 3.', 'The default is 4.');
+  expect(await generatedPage(page, all)).toBe(machines.markdown);
 });
 
-test.each([
-  ['## `close`', 'no heading'],
-  ['## `connect`\n\n```js\nconnect();\n```', 'no signature'],
-  ['## `connect`\n\n```ts signature\n```\n\n## Other\n\n```js\nconnect();\n```', 'no example'],
-])('the entry %j is incomplete', (markdown, lack) => {
-  const entry = entries.find(({ name }) => name === 'connect')!;
-  expect(lackOf(entry, [readPage('docs/reference/client.md', markdown)])).toContain(lack);
+test('an export without a heading is reported', () => {
+  const { page, all } = edited('### `hedge`', '### Hedging');
+  expect(gapsIn(all, [page])).toEqual(['zootrope/machines exports hedge, which has no heading in docs/api']);
 });
 
-test('a signature with a wrong parameter is reported', () => {
-  const page = readPage(
-    'docs/reference/client.md',
-    '## `connect`\n\n```ts signature\nfunction connect(port: number);\n```',
-  );
-  expect(staleSignatures(page, false)).toEqual([expect.stringContaining('the signature of connect is out of date')]);
+test('a heading whose name has no doc comment is reported', () => {
+  const { page, all } = edited('## Errors', '### `StateChange.from`\n\n## Errors');
+  expect(gapsIn(all, [page])).toEqual(['docs/api/machines.md: StateChange.from has no doc comment']);
+});
+
+test("a heading for a name that the package doesn't declare is refused", () => {
+  expect(() => entriesOf(edited('### `hedge`', '### `hedgehog`').page)).toThrow('the package declares no hedgehog');
+});
+
+test('a link to a name that has lost its heading is refused', async () => {
+  const { page, all } = edited('### `WorkArgs`', '### Arguments');
+  await expect(generatedPage(page, all)).rejects.toThrow('links to WorkArgs, which has no entry');
 });
