@@ -121,7 +121,7 @@ test('Mermaid shows the labels of a statechart as they are', async ({ page }) =>
   await loadMermaid(page);
   for (const word of ['set direction LR', '*a* **b**', '- a']) {
     const { root } = createMachine({ initial: 'a', states: { a: { on: { [word]: word } }, [word]: {} } });
-    const source = await renderDiagram(diagramOf(root, 'door', sourceLabels), 'mermaid');
+    const source = await renderDiagram(diagramOf(root, 'door', sourceLabels()), 'mermaid');
     const { svg } = await page.evaluate((text) => mermaid.render('diagram', text), source);
     await page.setContent(svg);
     expect.soft((await page.locator('text').allTextContents()).filter((text) => text === word)).toEqual([word, word]);
@@ -161,6 +161,6 @@ test('a wide chart of your own machine opens on its initial state', async ({ pag
     states: { ...Object.fromEntries(ends.map((end) => [end, {}])), draft },
   });
   await page.setViewportSize({ width: 360, height: 660 });
-  await page.setContent(await renderDiagram(diagramOf(root, 'order', sourceLabels), 'html'));
+  await page.setContent(await renderDiagram(diagramOf(root, 'order', sourceLabels()), 'html'));
   await expect(page.getByText('draft', { exact: true })).toBeInViewport({ ratio: 0.9 });
 });

@@ -13,7 +13,7 @@ import { order } from './fixtures/order.ts';
 import { placeDiagram } from './place-diagram.ts';
 import { sourceLabels } from './source-labels.ts';
 
-const diagram = diagramOf(order.root, order.id, sourceLabels);
+const diagram = diagramOf(order.root, order.id, sourceLabels());
 
 test('Mermaid gets every state and transition, in the names of the source', async () => {
   await expect(await renderDiagram(diagram, 'mermaid')).toMatchFileSnapshot('fixtures/order.mmd');
@@ -39,7 +39,7 @@ test('an invoked actor shows its wrappers, outermost first', () => {
   const send = withBreaker(() => 1);
   const pay = withLock('zk', '/a', withRetry(send));
   const { root } = createMachine({ invoke: [{ src: 'pay' }, { src: send }] }, { actors: { pay } });
-  expect(diagramOf(root, 'job', sourceLabels).root.details).toEqual([
+  expect(diagramOf(root, 'job', sourceLabels()).root.details).toEqual([
     'invoke pay',
     'with lock, retry, breaker',
     'invoke (inline)',
@@ -57,13 +57,13 @@ test.each([
   [604_800_000, '7 days'],
 ])('a delay of %i ms is exactly %s', (delayMs, text) => {
   const { root } = createMachine({ after: { [delayMs]: {} } });
-  expect(diagramOf(root, 'job', sourceLabels).root.details).toEqual([`after ${text}`]);
+  expect(diagramOf(root, 'job', sourceLabels()).root.details).toEqual([`after ${text}`]);
 });
 
 test('a machine that is too large to read is refused', async () => {
   const states = Object.fromEntries(Array.from({ length: 600 }, (_, at) => [`s${at}`, {}]));
   const { root } = createMachine({ initial: 's0', states });
-  await expect(renderDiagram(diagramOf(root, 'large', sourceLabels), 'svg')).rejects.toThrow('at most 500');
+  await expect(renderDiagram(diagramOf(root, 'large', sourceLabels()), 'svg')).rejects.toThrow('at most 500');
 });
 
 test.each<[object, string[], string]>([
@@ -75,7 +75,7 @@ test.each<[object, string[], string]>([
   [{ on: { PUSH: {} } }, ['PUSH (forbidden)'], 'RESET'],
 ])('the state %j shows %j, and the arrow from any state %j', (locked, details, label) => {
   const { root } = createMachine({ initial: 'shut', on: { RESET: '.shut' }, states: { shut: {}, locked } });
-  const door = diagramOf(root, 'door', sourceLabels);
+  const door = diagramOf(root, 'door', sourceLabels());
   expect(door.root.children.find(({ name }) => name === 'locked')!.details).toEqual(details);
   expect(door.arrows.at(-1)!.labels).toEqual([label]);
 });

@@ -31,11 +31,26 @@ test.each([
   ['none.mjs', 'export default 1;', 'has no machine'],
   ['throws.mjs', 'throw new Error("no\\nkey");', 'throws.mjs: no key'],
   ['exits.mjs', 'process.exit(0);', 'exited before'],
-  ['view.tsx', '', 'install tsx'],
+  ['typo.ts', 'const = 1;', 'Unexpected token'],
+  ['browser.ts', 'type A = 1;\nconst a: A = window.a;', 'browser.ts:2. The module runs in Node'],
   ['target.json', '{"initial":"a","states":{"a":{"on":{"GO":"nowhere"}}}}', 'nowhere'],
 ])('%s is refused in one line', async (name, code, message) => {
   const { exit, stdout, stderr } = await figure(name, code);
   expect([exit, stdout, stderr.split('\n')]).toEqual([2, '', [expect.stringContaining(message), '']]);
+});
+
+test('TypeScript needs no loader, and its guards are labelled as they were written', async () => {
+  writeFileSync(join(folder, 'tsconfig.json'), '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }');
+  writeFileSync(join(folder, 'states.ts'), "export enum State { Open = 'Wanted' }");
+  writeFileSync(join(folder, 'rules.ts'), 'export const most: number = 3, isPaid = (order: object) => true;');
+  const code = `import { State } from '@/states';
+    import { isPaid, most } from './rules.js';
+    const _own = { least: 1 };
+    export const order = { initial: State.Open, states: { [State.Open]: { on: {
+      GO: { target: 'Done', guard: ({ context }: any) => isPaid(context) && most > _own.least } } }, Done: {} } };`;
+  const { stdout, stderr } = await figure('order.ts', code, '--format', 'mermaid');
+  expect(stderr).toBe('');
+  expect(stdout).toMatch(/Wanted[^]*\[isPaid\(context\) .* most \S+ \S*own\.least/);
 });
 
 test('a name stays text in a page', async () => {

@@ -1,7 +1,6 @@
 /** Turns a user's file into a diagram. It runs in `module-process.ts` or `json-thread.ts`, where it can be stopped. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
 import type { Diagram, PlacedDiagram } from '../../pictures/statechart/diagram.ts';
 import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
@@ -9,6 +8,7 @@ import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { diagramOf } from './diagram.ts';
 import { placeAndAdvice } from './import-failure.ts';
+import { importModule, type ImportedModule } from './import-module.ts';
 import { isJson, type MachineFile } from '../../embedding/fence/machine-file.ts';
 import { placeDiagram } from './place-diagram.ts';
 import { sourceLabels } from './source-labels.ts';
@@ -35,16 +35,16 @@ export async function readMachine(request: LoadRequest): Promise<string> {
   return JSON.stringify(await read(request).catch((thrown: unknown) => explain(thrown, request)));
 }
 
-async function exportsOfFile(request: LoadRequest): Promise<Record<string, unknown>> {
+async function loadFile(request: LoadRequest): Promise<ImportedModule> {
   const { file, name } = request;
-  if (isJson(file)) return { default: JSON.parse(fileText(name, fileBytes(file, largestJsonMb))) };
+  if (isJson(file))
+    return { exports: { default: JSON.parse(fileText(name, fileBytes(file, largestJsonMb))) as object } };
   const { usesDesignGlobals } = await import('./uses-design-globals.ts');
   if (usesDesignGlobals(readFileSync(file, 'utf8')))
     throw new UsageError(`${name} is a design, not a machine; use "zootrope figure ${name}", or a "js zootrope" fence`);
-  const refuse = (thrown: unknown): never => refuseImport(thrown, request);
-  const all = (await import(pathToFileURL(file).href).catch(refuse)) as { default?: object };
+  const { exports, ...rest } = await importModule(file).catch((thrown: unknown) => refuseImport(thrown, name));
   // CommonJS has its exports in `default`.
-  return has(all.default, 'states') ? all : { ...all, ...all.default };
+  return { ...rest, exports: has(exports.default, 'states') ? exports : { ...exports, ...exports.default } };
 }
 
 function chooseExport(all: Record<string, unknown>, { name: fileName, exportName: wanted }: LoadRequest): string {
@@ -65,7 +65,7 @@ function chooseExport(all: Record<string, unknown>, { name: fileName, exportName
 
 async function read(request: LoadRequest): Promise<LoadResult> {
   const { file, name: fileName, withLayout } = request;
-  const all = await exportsOfFile(request);
+  const { exports: all, asWritten } = await loadFile(request);
   const name = chooseExport(all, request);
   const value = all[name];
   if (isVersion4Machine(value))
@@ -76,7 +76,11 @@ async function read(request: LoadRequest): Promise<LoadResult> {
     throw new UsageError(`${fileName} has a serialized machine; save machine.config instead`);
   const { machine, warning } = machineOf(value as object);
   const { root } = machine;
-  const diagram = diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name), sourceLabels);
+  const diagram = diagramOf(
+    root,
+    root.config.id ?? (name === 'default' ? parse(file).name : name),
+    sourceLabels(asWritten),
+  );
   return { drawn: withLayout ? await placeDiagram(diagram) : { diagram }, warning };
 }
 
@@ -94,13 +98,9 @@ function machineOf(value: object): { machine: AnyStateMachine; warning?: string 
 const cannotLoad = (name: string, reason: string): string =>
   `cannot load ${name}: ${reason.replace(/\s+/g, ' ').slice(0, 300)}`;
 
-function refuseImport(thrown: unknown, { file, name }: LoadRequest): never {
+function refuseImport(thrown: unknown, name: string): never {
   if (!(thrown instanceof Error)) throw thrown;
-  const { message, code = '' }: NodeJS.ErrnoException = thrown;
-  const needsLoader = /\.[cm]?tsx?$/.test(file) && /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE_NOT_FOUND)/.test(code);
-  if (!needsLoader) throw new UsageError(cannotLoad(name, message.replace(/\.$/, '')) + placeAndAdvice(thrown));
-  const reason = code === 'ERR_UNKNOWN_FILE_EXTENSION' ? `Node ${process.versions.node} can't import it` : message;
-  throw new UsageError(`${cannotLoad(name, reason)}; for TypeScript, install tsx and set NODE_OPTIONS=--import=tsx`);
+  throw new UsageError(cannotLoad(name, thrown.message.replace(/\.$/, '')) + placeAndAdvice(thrown));
 }
 
 function explain(thrown: unknown, { name }: LoadRequest): LoadResult {

@@ -6,7 +6,15 @@ import type { DiagramLabels } from './diagram.ts';
 const longestGuard = 80;
 const unitsMs = { day: 86_400_000, h: 3_600_000, min: 60_000, s: 1000 };
 
-export const sourceLabels: DiagramLabels = { state: (node) => ({ details: detailsOf(node) }), transition: labelOf };
+type AsWritten = (source: string) => string;
+
+/** @param asWritten undoes what a compiler did to the source of an inline guard. */
+export function sourceLabels(asWritten: AsWritten = (source) => source): DiagramLabels {
+  return {
+    state: (node) => ({ details: detailsOf(node) }),
+    transition: (transition, rivals) => labelOf(transition, rivals, asWritten),
+  };
+}
 
 function detailsOf(node: AnyStateNode): string[] {
   const [entry, exit] = [actionsOf(node.entry), actionsOf(node.exit)];
@@ -36,14 +44,18 @@ function actorName({ src, id }: AnyStateNode['invoke'][number]): string {
 }
 
 /** @param rivals the state's transitions for the same event, which are tried in order. */
-function labelOf(transition: AnyTransitionDefinition, rivals: readonly AnyTransitionDefinition[]): string {
+function labelOf(
+  transition: AnyTransitionDefinition,
+  rivals: readonly AnyTransitionDefinition[],
+  asWritten: AsWritten,
+): string {
   const place = rivals.indexOf(transition);
   const order = rivals.filter(({ guard }) => guard).length > 1 ? `${place + 1}. ` : '';
   const otherwise = place > 0 ? ' [else]' : '';
-  const condition = transition.guard ? ` [${guardOf(transition.guard)}]` : otherwise;
+  const condition = transition.guard ? ` [${guardOf(transition.guard, asWritten)}]` : otherwise;
   const label = order + eventOf(transition) + condition + actionsOf(transition.actions);
   if (isForbidden(transition)) return `${label} (forbidden)`;
-  const exceptions = exceptionsTo(transition, transition.source);
+  const exceptions = exceptionsTo(transition, transition.source, asWritten);
   return exceptions.length > 0 ? `${label} (except ${exceptions.join(', ')})` : label;
 }
 
@@ -58,7 +70,7 @@ function covers(key: string, other: string): boolean {
 }
 
 /** @returns `in locked` for each state below `parent` that forbids the transition's event, or always handles it itself. */
-function exceptionsTo(transition: AnyTransitionDefinition, parent: AnyStateNode): string[] {
+function exceptionsTo(transition: AnyTransitionDefinition, parent: AnyStateNode, asWritten: AsWritten): string[] {
   const event = String(transition.eventType);
   if (event === '') return [];
   return Object.values(parent.states).flatMap((state: AnyStateNode) => {
@@ -67,11 +79,11 @@ function exceptionsTo(transition: AnyTransitionDefinition, parent: AnyStateNode)
     if (own.some(({ eventType, guard }) => !guard && covers(String(eventType), event))) return [place];
     const partial = own.filter(isForbidden).flatMap(({ eventType, guard }) => {
       const key = String(eventType);
-      const where = guard ? `${place} if ${guardOf(guard)}` : place;
+      const where = guard ? `${place} if ${guardOf(guard, asWritten)}` : place;
       if (covers(key, event)) return [where];
       return covers(event, key) ? [`${key} ${where}`] : [];
     });
-    return [...partial, ...exceptionsTo(transition, state)];
+    return [...partial, ...exceptionsTo(transition, state, asWritten)];
   });
 }
 
@@ -102,14 +114,14 @@ interface GuardOrAction {
   stateValue?: unknown;
 }
 
-function guardOf(guard: unknown): string {
+function guardOf(guard: unknown, asWritten: AsWritten): string {
   if (typeof guard === 'string') return guard;
   const { type, params, name, guards, stateValue } = guard as GuardOrAction;
-  if (guards) return `${name}(${guards.map(guardOf).join(', ')})`;
+  if (guards) return `${name}(${guards.map((each) => guardOf(each, asWritten)).join(', ')})`;
   if (stateValue) return `stateIn(${inspect(stateValue)})`;
   if (type) return params === undefined || typeof params === 'function' ? type : `${type}(${inspect(params)})`;
   if (name && name !== 'guard' && name !== 'cond') return name;
-  const body = String(guard)
+  const body = asWritten(String(guard))
     .replace(/\s+/g, ' ')
     .replace(/^(\w+ ?=>|.*?\) ?(=>)?) ?/, '')
     .replace(/^\{ ?return (.*?);? ?\}$/, '$1');

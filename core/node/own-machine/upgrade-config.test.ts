@@ -6,7 +6,7 @@ import { sourceLabels } from './source-labels.ts';
 import { upgradeConfig } from './upgrade-config.ts';
 
 const around = (state: object) => ({ initial: 'shut', states: { shut: state, ajar: {} } });
-const drawn = (config: object) => diagramOf(createMachine(config).root, 'door', sourceLabels);
+const drawn = (config: object) => diagramOf(createMachine(config).root, 'door', sourceLabels());
 const cond = { target: 'ajar', cond: 'hasBadge' };
 const guard = { target: 'ajar', guard: 'hasBadge' };
 
