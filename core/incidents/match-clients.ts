@@ -11,7 +11,7 @@ import { type DiagnosedClient, diagnoseLogs } from './client-log/diagnose.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
 import { fileName, type NamedFile } from './files.ts';
 import { nearMs, unnamedClock } from './unnamed-clock.ts';
-import { decodeLines, decodeText } from '../text/decode.ts';
+import { decodeLines, decoderFor, decodeText } from '../text/decode.ts';
 
 /** Files with the same `name` belong to one client. */
 export interface ClientFile extends Pick<NamedFile, 'pieces'> {
@@ -78,7 +78,7 @@ export function isClientLog({ name, head, pieces }: NamedFile, isNamed: boolean)
 function* withoutZeros(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
   let isUtf16: boolean | undefined;
   for (const piece of pieces) {
-    isUtf16 ??= piece[0] === 0xff || piece[0] === 0xfe;
+    isUtf16 ??= decoderFor(piece).encoding !== 'utf-8';
     if (isUtf16 || !piece.includes(0)) yield piece;
     else if (piece.some((byte) => byte !== 0)) yield piece.filter((byte) => byte !== 0);
   }

@@ -42,11 +42,7 @@ describe('what has no bytes is refused by name', () => {
     ['an xid beyond 32 bits', { ...reply, xid: 2 ** 31 }, 'xid 2147483648 is not a 32-bit integer'],
     ['a zxid beyond 2^53', { ...reply, zxid: 2 ** 53 }, 'zxid 9007199254740992 is not an exact integer'],
     ['a session id in decimal', { ...connected, sessionId: '12' }, 'sessionId "12" is not a 64-bit hex id'],
-    [
-      'a password in plain text',
-      { ...connected, password: 'hush!' },
-      'not base64: 5 characters is not a multiple of 4',
-    ],
+    ['a password in plain text', { ...connected, password: 'hush!' }, 'not base64'],
     [
       'half a surrogate pair',
       { type: 'notification', event: 'NodeCreated', path: '/\ud800' },

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
 import { build } from 'rolldown';
-import { answerWithFile } from '../../core/node/wire/site-files.ts';
+import { serveFiles } from '../../core/node/wire/site-files.ts';
 import { addOfflineCache } from '../../web/build/offline.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -18,8 +18,7 @@ let answer: RequestListener;
 const hosted = (path: string) => test.info().outputPath(`host${path}`);
 
 test.beforeEach(async () => {
-  const folder = hosted('/');
-  answer = (request, response) => void answerWithFile(resolve(folder), request, response);
+  answer = serveFiles(hosted('/'));
   server = createServer((request, response) => answer(request, response));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

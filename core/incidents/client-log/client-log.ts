@@ -261,7 +261,7 @@ export interface LogFile {
   name: string;
   /** The file name to show next to quoted lines. */
   file?: string | undefined;
-  /** Called again if the log turns out to be in another time zone and was too long to be kept whole. UTF-16 may be decoded as UTF-8. */
+  /** Called again if the log turns out to be in another time zone and was too long to be kept whole. */
   lines: () => Iterable<string>;
 }
 

@@ -192,11 +192,10 @@ ${time},050 INFO kazoo.client Zookeeper connection established, state: CONNECTED
   expect(sessions.map(({ fromMs }) => at(fromMs))).toEqual(['02:00:00', '02:10:00']);
 });
 
-test('UTF-16 and Windows line ends are read', () => {
+test('Windows line ends are read', () => {
   const text = `${established('2026-12-17T02:00:00.060Z')}\r\n2026-12-17T02:10:48.000Z INFO a - writing page 2\r\n`;
-  const utf16 = Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(text, 'utf16le')]).toString('utf8');
-  expect(only(utf16).sessions[0]!.id).toBe('0x1000');
-  expect(only(utf16).entries.map(({ kind }) => kind)).toEqual(['connected', 'wrote']);
+  expect(only(text).sessions[0]!.id).toBe('0x1000');
+  expect(only(text).entries.map(({ kind }) => kind)).toEqual(['connected', 'wrote']);
 });
 
 test('a long log keeps the work in the intervals of interest, by the ensemble’s clock', { tags: 'long' }, () => {

@@ -1,6 +1,6 @@
 /** Strips what terminals, containers and log collectors add to a line. */
 import { withoutCredential } from '../../text/credentials.ts';
-import { plainSpaces } from '../../text/decode.ts';
+import { plainSpaces } from '../../text/plain-spaces.ts';
 import { printable } from '../../text/printable.ts';
 
 export interface Unwrapped {
@@ -24,10 +24,8 @@ export function headingOf(line: string): string | undefined {
   return line.startsWith('==> ') ? /^==> (.+?)(?:\.log(?:[.-][\w.-]+)?)? <==$/.exec(line)?.[1] : undefined;
 }
 
-/** @param line decoded as UTF-8, so that UTF-16 text has a zero byte after each letter. */
 export function unwrap(line: string): Unwrapped {
   let text = line;
-  if (text.includes('\0')) text = text.replaceAll('\0', '').replace(/^\ufffd+/, '');
   if (unusual.test(text)) text = plainSpaces(printable(text).replaceAll('\r', ''));
   // Most lines begin with their time.
   if (/^(?:\d{4}[-/]|\[?\d\d)/.test(text)) return { source: undefined, text };

@@ -28,7 +28,7 @@ import { fileName, type NamedFile, serverFilesIn } from '../../incidents/files.t
 import type { NamedIncident } from '../../incidents/explain.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { temporaryStore } from '../incident/temporary-store.ts';
-import { fastText, useNative } from '../wire/native.ts';
+import { fastText } from '../wire/fast-text.ts';
 import { writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { incidentJson, incidentPage, incidentPicture, lessonReference, whyLine } from './incident-output.ts';
@@ -41,7 +41,6 @@ import { progress, waitingFor, withProgress } from './progress.ts';
 export async function openCommand(paths: string[], options: Options): Promise<number> {
   if (paths.length === 0)
     throw new UsageError('"open" takes files or folders of a ZooKeeper server: zootrope open DATADIR/version-2');
-  useNative();
   const { store, close } = temporaryStore();
   try {
     return report(await filesIn(paths, options, store), paths, options);

@@ -11,7 +11,7 @@ import { serveSite, siteCommand } from './command-site.ts';
 const around = mkdtempSync(join(tmpdir(), 'zootrope-site-'));
 const folder = join(around, 'site');
 mkdirSync(join(folder, 'embed'), { recursive: true });
-for (const file of ['index.html', 'embed/a.js', 'a b.css', 'a.woff2', 'a.png', '../site-private.txt'])
+for (const file of ['index.html', 'embed/a.js', 'a b.css', 'a.ts', 'a.woff2', 'a.png', '../site-private.txt'])
   writeFileSync(join(folder, file), file);
 const server = await serveSite(folder, '127.0.0.1', 0);
 const { port } = server.address() as AddressInfo;
@@ -21,17 +21,18 @@ afterAll(() => {
 });
 
 /** Unlike `fetch`, sends the path as it is written. */
-async function ask(path: string, method = 'GET') {
-  const asked = request({ host: '127.0.0.1', port, path, method, agent: false }).end();
+async function ask(path: string, method = 'GET', headers = {}) {
+  const asked = request({ host: '127.0.0.1', port, path, method, headers, agent: false }).end();
   const [response] = (await once(asked, 'response')) as [IncomingMessage];
   return { status: response.statusCode, headers: response.headers, body: await text(response) };
 }
 
 test.each([
-  ['/', 'index.html', 'text/html; charset=utf-8'],
-  ['/?embed', 'index.html', 'text/html; charset=utf-8'],
-  ['/embed/a.js', 'embed/a.js', 'text/javascript; charset=utf-8'],
-  ['/a%20b.css', 'a b.css', 'text/css; charset=utf-8'],
+  ['/', 'index.html', 'text/html;charset=utf-8'],
+  ['/?embed', 'index.html', 'text/html;charset=utf-8'],
+  ['/embed/a.js', 'embed/a.js', 'text/javascript'],
+  ['/a%20b.css', 'a b.css', 'text/css'],
+  ['/a.ts', 'a.ts', 'text/plain; charset=utf-8'],
   ['/a.woff2', 'a.woff2', 'font/woff2'],
   ['/a.png', 'a.png', 'image/png'],
 ])('%s is %s, as %s, for pages of any origin', async (path, body, type) => {
@@ -50,6 +51,10 @@ test.each([
   '/%',
 ])('%s is not found', async (path) => {
   expect(await ask(path)).toMatchObject({ status: 404, body: 'There is no such page.\n' });
+});
+
+test('a malformed range gets the whole file', async () => {
+  expect(await ask('/', 'GET', { range: 'bytes=5-2' })).toMatchObject({ status: 200, body: 'index.html' });
 });
 
 test('files can only be read', async () => {

@@ -40,12 +40,6 @@ test.each([
   expect([checked.exit, JSON.parse(checked.stdout)]).toMatchObject([status, { texts: [report] }]);
 });
 
-test('reads Windows-1252, also beside UTF-8', async () => {
-  const pasted = Buffer.from("\r\nat('3s', bo, () => note('Zo\xe9\x92s 5 \x80'));", 'latin1');
-  const file = saved('windows.js', Buffer.concat([Buffer.from(lastSeat.replace('Ana', 'Åsa')), pasted]));
-  expect((await callZootrope('run', file)).stdout).toMatch(/Åsa[^]*Zoé’s 5\s€/);
-});
-
 test('without a claim, run says that nothing was checked', async () => {
   const { stdout } = await callZootrope('run', saved('bare.js', lastSeat.replace(/^claim.*/m, '')));
   expect(stdout).toContain('nothing was checked');

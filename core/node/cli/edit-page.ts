@@ -1,13 +1,15 @@
-import { isUtf8 } from 'node:buffer';
-import { encodingOf } from '../../text/decode.ts';
+import { decoderFor } from '../../text/decode.ts';
 import { editLines, type LineEdit } from '../docs/page-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { updateFile } from './update-file.ts';
 
 /** @throws {UsageError} if the page has bytes that can't be decoded, since writing it back would replace them. */
 export function requireKnownEncoding(file: string, bytes: Buffer, flag: string): void {
-  const isValid = encodingOf(bytes) === 'utf8' ? isUtf8(bytes) : bytes.length % 2 === 0;
-  if (!isValid) throw new UsageError(`${file} is not in UTF-8, and ${flag} would damage it; save it as UTF-8`);
+  try {
+    decoderFor(bytes, true).decode(bytes);
+  } catch {
+    throw new UsageError(`${file} is not in UTF-8, and ${flag} would damage it; save it as UTF-8`);
+  }
 }
 
 /**
@@ -19,10 +21,10 @@ export function requireKnownEncoding(file: string, bytes: Buffer, flag: string):
  */
 export function editPage(file: string, bytes: Buffer, edits: readonly LineEdit[]): Buffer {
   if (edits.length === 0) return bytes;
-  const encoding = encodingOf(bytes);
+  const { encoding } = decoderFor(bytes);
   // Node has only the little-endian form of UTF-16.
-  const native = encoding === 'utf8' ? 'utf8' : 'utf16le';
-  const reordered = (buffer: Buffer): Buffer => (encoding === 'utf16be' ? Buffer.from(buffer).swap16() : buffer);
+  const native = encoding === 'utf-8' ? 'utf8' : 'utf16le';
+  const reordered = (buffer: Buffer): Buffer => (encoding === 'utf-16be' ? Buffer.from(buffer).swap16() : buffer);
   const page = reordered(bytes).toString(native);
   const edited = reordered(Buffer.from(editLines(page, edits), native));
   updateFile(file, edited, bytes);

@@ -51,6 +51,7 @@ const latin = Buffer.from('Café\n```zootrope\nana takes /lock\n```\n', 'latin1'
 
 test.each([
   ['a binary text', ['run', packed], 'is not a text file'],
+  ['UTF-16 without a mark', ['run', saved('wide.txt', Buffer.from('ana', 'utf16le'))], 'save it as UTF-8'],
   ['a folder', ['run', join(folder, 'folder.txt')], 'it is a folder'],
   ['a path through a file', ['check', `${packed}/run.ndjson`], 'a part of its path is not a folder'],
   ['a damaged header', ['open', saved('a.ndjson', clientTrace.replace(/"seed":\d+/, '"seed":null'))], 'line 1: "seed"'],
@@ -89,7 +90,6 @@ test.each<[string, (text: string) => Buffer]>([
   ['UTF-8 with a mark', (text) => Buffer.from(`\uFEFF${text}`)],
   ['UTF-16 with CRLF', (text) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
   ['big-endian UTF-16', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
-  ['UTF-16 without a mark', (text) => Buffer.from(text, 'utf16le')],
   ['CR', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
   ['mixed line endings', (text) => Buffer.from(`${text}a\r\n\n`)],
 ])('check --write changes only the verdicts of a page in %s', async (_form, encode) => {

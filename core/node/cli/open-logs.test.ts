@@ -36,6 +36,16 @@ test.each([
 });
 
 test.each([
+  ['at the start', 0],
+  ['between two lines', log.indexOf('\n') + 1],
+  ['at the end', log.length],
+])('a line with a stray byte %s changes nothing, even beside a zero', async (_where, at) => {
+  const stray = Buffer.from([0xff, 0x00, 0x0a]);
+  const content = Buffer.concat([Buffer.from(log.slice(0, at)), stray, Buffer.from(log.slice(at))]);
+  expect((await open({ 'ana.log': content })).report).toContain('ana’s process was paused');
+});
+
+test.each([
   ['a copy', { 'ana.log.1': log }],
   ['a packed copy', { 'ana.log.1.gz': gzipSync(log) }],
   ['an earlier copy', { 'ana.log.1': lines.slice(0, -10).join('') }],

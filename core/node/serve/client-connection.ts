@@ -5,10 +5,7 @@ import { decodeConnectRequest, endsInReadOnlyByte } from '../../zk/handshake.ts'
 import type { ClientMessage, ServerMessage } from '../../zk/messages.ts';
 import { WireError } from '../../zk/wire-error.ts';
 import { inboundFrames } from '../wire/inbound-frames.ts';
-import { useNative } from '../wire/native.ts';
 import { type ConnectionStats, statsRecorder, type TrafficCounters } from './connection-stats.ts';
-
-useNative();
 
 /** What a connection needs from its server. */
 export interface ConnectionServer {

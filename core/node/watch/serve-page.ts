@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
 import { hasForeignHost, listenOnLoopback } from '../wire/loopback-http.ts';
-import { answerWithFile, builtSite } from '../wire/site-files.ts';
+import { builtSite, serveFiles } from '../wire/site-files.ts';
 import { statusPath, tracePath, type WatchStatus } from '../../trace/recording/watch-protocol.ts';
 
 export interface PageSource {
@@ -25,6 +25,7 @@ const patienceMs = 5000;
 
 /** @throws {PortError} */
 export async function servePage(port: number, source: PageSource): Promise<PageServer> {
+  const answerWithFile = serveFiles(builtSite);
   let lastAskedMs = -Infinity;
   let hasToldEnd = false;
   let tellDelivered: () => void;
@@ -35,7 +36,7 @@ export async function servePage(port: number, source: PageSource): Promise<PageS
     if (source.answer(request, response)) return;
     const [path, query] = (request.url ?? '').split(/\?(.*)/s);
     if (request.method !== 'GET' || (path !== statusPath && path !== tracePath))
-      return void answerWithFile(builtSite, request, response);
+      return answerWithFile(request, response);
     if (path === statusPath) {
       const status = source.status();
       lastAskedMs = performance.now();

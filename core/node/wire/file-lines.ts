@@ -1,6 +1,5 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { decodePieces, decodeWrittenText } from '../../text/decode.ts';
-import { useNative } from './native.ts';
+import { decodePieces, decodeText } from '../../text/decode.ts';
 import { UsageError } from '../../text/usage-error.ts';
 
 export interface FileLine {
@@ -19,7 +18,6 @@ const longestLineMb = 64;
 
 /** Reads the lines of a file that are not blank, a piece at a time. @throws {UsageError} when it cannot be read. */
 export function* fileLines(file: string): Generator<FileLine, void> {
-  useNative();
   let [number, share, rest] = [0, 0, ''];
   for (const piece of decodePieces(piecesOf(file, (part) => (share = part)))) {
     if (number === 0 && piece.includes('\0')) throw notText(file);
@@ -54,14 +52,13 @@ export function checkSize(name: string, bytes: number, mostMb: number): void {
 
 /** Decodes a file, without the blanks at its end. @throws {UsageError} for a binary file. */
 export function fileText(name: string, bytes: Uint8Array): string {
-  useNative();
-  const text = decodeWrittenText(bytes);
+  const text = decodeText(bytes);
   if (text.includes('\0')) throw notText(name);
   return text.trimEnd();
 }
 
 function notText(name: string): UsageError {
-  return new UsageError(`${name} is not a text file; it must be plain text in UTF-8 or UTF-16, and not packed`);
+  return new UsageError(`${name} is not a text file; unpack it, or save it as UTF-8`);
 }
 
 /** Each piece reuses the memory of the previous one. */

@@ -7,13 +7,10 @@ import { lookupFor, noteTried, type ServerAddress } from './servers.ts';
 import { inboundFrames } from './inbound-frames.ts';
 import type { FailedAttempt } from './no-session.ts';
 import { tlsMismatch, describeError, openSocket } from './socket.ts';
-import { useNative } from './native.ts';
 import type { ConnectionEvent } from '../../kernel/actor.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import type { Clock } from './clock.ts';
-
-useNative();
 
 /** One TCP or TLS connection to one server. It knows nothing about sessions, timeouts or retries. */
 export type ZkConnection = ReturnType<typeof dial>;

@@ -4,7 +4,6 @@ import type { EntryStore, StoredFile } from '../../../core/incidents/archive/sto
 import { Unreadable } from '../../../core/incidents/files.ts';
 import type { DiagnosedClient } from '../../../core/incidents/client-log/diagnose.ts';
 import type { Unmatched } from '../../../core/incidents/match-clients.ts';
-import { useNativeUtf8 } from '../../../core/zk/utf8.ts';
 import { onJob } from '../../worker.ts';
 import { type IncidentAnswer, openIncident, type IncidentView, type LocationSummary } from './answer.ts';
 import type { Dropped } from './file-selection.ts';
@@ -18,9 +17,6 @@ export type OpenReply =
   | { is: 'reading'; part: number }
   | { is: 'told'; places: LocationSummary[]; place: number; incident: IncidentView; unmatched: Unmatched[] }
   | { is: 'judged'; judged: DiagnosedClient[]; leftOut: string[] };
-
-const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
-useNativeUtf8((bytes, from, to) => decoder.decode(bytes.subarray(from, to)));
 
 /** The shortest time between two progress reports. */
 const progressMs = 100;

@@ -10,7 +10,7 @@ import {
   faultKinds,
   isServer,
 } from '../../../simulator/scenario/faults.ts';
-import { plainSpaces } from '../../../text/decode.ts';
+import { plainSpaces } from '../../../text/plain-spaces.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import { checkPattern } from './path-pattern.ts';
