@@ -16,7 +16,7 @@ import type { EarlierTries, StoryOption } from './story.ts';
 
 /** @throws {RangeError} when the text doesn't match the lesson or today's beats, with the line of each mistake. */
 export function earlierTriesIn(markdown: string, lesson: Lesson, beats: readonly BeatIds[]): EarlierTries[] {
-  return withProblems(`lessons/${lesson.id}/earlier/tries.md`, [], (reporter) =>
+  return withProblems(`lessons/${lesson.id}/earlier/tries.md`, (reporter) =>
     listedBeatsIn(markdown, reporter.report).map((beat) => {
       // A beat that kept the id would make links that can't be told from the stored ones.
       for (const id of idsOfBeat(beat).filter((id) => !beats.some(({ was }) => was?.includes(id))))

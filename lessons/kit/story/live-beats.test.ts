@@ -84,7 +84,6 @@ test.each([
   ['- else ✓: {ghost/calls}', '4: unknown number "ghost/calls"'],
   ['- else ✓: [a](#term:nothing)', '4: unknown glossary term "nothing"'],
   ['- else ✓: [a](#blue)', '4: unknown mark "blue"'],
-  ['- lesson leese: More', '4: "- lesson" is no longer supported; put a link into a paragraph'],
   ['- Yes ✓: Yes.', '4: "Yes ✓" is no known item'],
   ['- gaol failed: Fail.', '4: "gaol failed" is no known item'],
   ['- if failed ✓: Done.', '1: a beat with goals needs a last reply'],

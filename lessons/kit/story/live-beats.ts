@@ -6,7 +6,6 @@ import { checkLinks } from './links.ts';
 import type { Located } from './column-text.ts';
 import { type BeatText, type Item, listedBeatsIn, parseStory, withApostrophes } from './markdown.ts';
 import { knownName, type Reporter, withProblems } from './problems.ts';
-import { removedSyntaxIn } from './removed-syntax.ts';
 import { answerIn, checkAnswers, type ScriptItem, scriptItemIn } from './script-items.ts';
 import type { Beat, Choice } from './story.ts';
 
@@ -49,8 +48,7 @@ interface Context extends Services, Reporter {
 
 /** @throws {RangeError} when the text doesn't match the primer, with the file and line of each mistake. */
 export function liveStoryOf(primer: Primer, markdown: string, services: Services): LiveStory {
-  const hints = removedSyntaxIn(markdown, 'primer');
-  const { beats, ending, snippet } = withProblems(`lessons/${primer.id}/story.md`, hints, (reporter) => {
+  const { beats, ending, snippet } = withProblems(`lessons/${primer.id}/story.md`, (reporter) => {
     const context = { ...services, ...reporter, primer };
     const texts = parseStory(markdown, reporter.report);
     const end = texts.find(({ kind }) => kind === 'end');
@@ -78,7 +76,7 @@ export function withFigureWords(
   markdown: string,
   services: Services,
 ): LiveBeat[] {
-  return withProblems(`lessons/${primer.id}/figure.md`, [], (reporter) => {
+  return withProblems(`lessons/${primer.id}/figure.md`, (reporter) => {
     const texts = listedBeatsIn(withApostrophes(markdown), reporter.report);
     const ids = beats.map(({ id }) => id);
     for (const id of ids)

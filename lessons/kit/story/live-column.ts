@@ -34,7 +34,7 @@ export function liveColumnOf(primer: Primer, markdown: string, html: ProseServic
     return quotedNumber(name, numbers.includes(name) ? play.number(name) : play.knobs[name]!);
   }
 
-  return withProblems(`lessons/${primer.id}/story.md`, [], (reporter) => {
+  return withProblems(`lessons/${primer.id}/story.md`, (reporter) => {
     return columnOf(markdown, parseStory(markdown, reporter.report), {
       ...reporter,
       html,

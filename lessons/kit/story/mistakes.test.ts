@@ -54,29 +54,6 @@ test.each([
   expect(() => compile(story.replace(right, wrong))).toThrow(`lessons/template/story.md:${line}: ${problem}`);
 });
 
-test.each([
-  ['slider: outageMs 1 s, 2 s', 'choose:'],
-  ['until: ana-hears', 'rest:'],
-  ['hold: outageMs from ana-asks', 'switch BOX:'],
-  ['release: Repair it', 'switch BOX:'],
-  ['steps: outageMs 1 s, 2 s', 'choose:'],
-  ['code: shop', 'open: BOX'],
-])('%j, from an earlier release, gets one line that names %j', (removed, replacement) => {
-  expect(() => compile(shortest(removed))).toThrow(
-    new RegExp(`^.*story.md:5: .*no longer supported.*"${replacement}.*$`),
-  );
-});
-
-test('a removed field of the scene is refused with its replacement', () => {
-  const earlier = { ...lesson, scene: { hides: [], hasTickets: true } };
-  const code = 'defineLesson({\n  scene: { hasTickets: true },\n});';
-  expect(() => storyOf(earlier, story, { ...means, code })).toThrow(/lesson.ts:2: .*"drawing: \{ name: 'tickets' \}"/);
-});
-
-test('code is not taken for removed syntax', () => {
-  expect(() => compile(shortest('```yaml\nsteps:\n```'))).toThrow(/^(?![^]*no longer)/);
-});
-
 test('the sweep finds nothing in the story as it is', () => {
   expect(sweepProblems(lesson, experimentIn(story))).toEqual([]);
 });

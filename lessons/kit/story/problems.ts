@@ -2,7 +2,7 @@
 import { suggestOrList } from '../../../core/text/did-you-mean.ts';
 import type { Attempt, ReportProblem } from './markdown.ts';
 
-export interface Problem {
+interface Problem {
   line: number;
   problem: string;
 }
@@ -20,11 +20,10 @@ class StoryError extends RangeError {
 }
 
 /**
- * @param hints replace the problems on their lines. They are shown only if the compilation fails.
  * @returns what `compile` returns.
  * @throws {StoryError} if it has reported anything.
  */
-export function withProblems<T>(file: string, hints: readonly Problem[], compile: (reporter: Reporter) => T): T {
+export function withProblems<T>(file: string, compile: (reporter: Reporter) => T): T {
   const problems: Problem[] = [];
   const report: ReportProblem = (line, problem) => problems.push({ line, problem });
   const attempt: Attempt = (line, fallback, make) => {
@@ -38,8 +37,7 @@ export function withProblems<T>(file: string, hints: readonly Problem[], compile
   };
   const compiled = compile({ report, attempt });
   if (problems.length === 0) return compiled;
-  const shown = [...hints, ...problems.filter(({ line }) => !hints.some((hint) => hint.line === line))];
-  const lines = shown.sort((a, b) => a.line - b.line).map(({ line, problem }) => `${file}:${line}: ${problem}`);
+  const lines = problems.sort((a, b) => a.line - b.line).map(({ line, problem }) => `${file}:${line}: ${problem}`);
   throw new StoryError([...new Set(lines)].join('\n'));
 }
 

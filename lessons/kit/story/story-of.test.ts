@@ -206,12 +206,6 @@ speed: 2
   });
 });
 
-test('a story that is still written as slides is told what replaces them', () => {
-  expect(() => storyOf(lesson, '## Look. {#0}\nstep: Watch\n## end: Seen. {#1}', means)).toThrow(
-    /:1: .* begin the story with "# TITLE".*\n.*:2: "step:" is no longer supported/,
-  );
-});
-
 test('a claim that nothing checks is named with its line', () => {
   const claims = { 'two-believe': [], 'late-write-taken': ['as-wrote'] };
   const code = "export default {\n  claims: {\n    'two-believe': {},\n    'late-write-taken': {},\n";
