@@ -8,14 +8,12 @@ import { designLimits } from '../../machines/program/design-protocol.ts';
 const declarers = ['participant', 'store', 'zookeeper'];
 
 /** A design with a mistake counts too, so that its author is told of the mistake. */
-export function holdsDesign(content: string, isTypeScript: boolean): boolean {
+export function holdsDesign(content: string): boolean {
   const uses = usesIn(content);
   if (!uses) return resemblesDesign(content);
   const { read, called, isModule } = uses;
   const starts = called.has('at') || (read.has('at') && called.has('claim'));
   if (starts && declarers.some((name) => read.has(name))) return true;
-  // An excerpt of a program may well call a `store` or a `claim` of its own. TypeScript fences were all code before 0.7.0.
-  if (isTypeScript) return called.has('participant') && resemblesDesign(content);
   const hasOurCall = [...declarers, 'at', 'claim'].some((name) => called.has(name));
   return hasOurCall && (!isModule || resemblesDesign(content));
 }

@@ -93,11 +93,9 @@ test.each(['ts', 'TypeScript'])('a %s fence is a design too, which fails at the 
 });
 
 test.each([
-  "store('key', value as string);",
   "import { zookeeper } from './servers.ts';\nconst zk = await zookeeper('localhost');",
   "import { at, store } from './db.ts';\nat(0, () => store('key'));",
   "function participant(name: string) {}\nparticipant('Ana');",
-  'claim(ticket);',
 ])('ordinary TypeScript stays a code sample, although it has our names: %j', (code) => {
   expect(scanFences(`~~~ts zootrope\n${code}\n~~~`, 'markdown')).toMatchObject(onlySkipped);
 });

@@ -13,7 +13,7 @@ export type FenceKind = 'text' | 'design';
 export function fenceKind(info: string, content: string): FenceKind | undefined {
   const line = readOpeningLine(info);
   if (line.language === 'zootrope') return namesDesignFile(content) ? 'design' : 'text';
-  return isCodeFence(line) && (namesDesignFile(content) || holdsDesign(content, isTyped(line))) ? 'design' : undefined;
+  return isCodeFence(line) && (namesDesignFile(content) || holdsDesign(content)) ? 'design' : undefined;
 }
 
 /** Whether the fence is named `js zootrope` or `ts zootrope`, whatever it holds. */
@@ -99,7 +99,7 @@ export function fenceFlaw(info: string, content: string, kind: FenceKind | undef
       isScript(line) && !namesDesignFile(content) ? 'This fence holds sentences, not code.' : notDrawn,
       'Name it "zootrope" to have it checked.',
     );
-  if (holdsDesign(content, isTyped(line)))
+  if (holdsDesign(content))
     return flaw(notDrawn, `Name it "${isTyped(line) ? 'ts' : 'js'} zootrope" to have it checked.`);
   if (isCodeFence(line))
     return flaw(
