@@ -163,12 +163,9 @@ test('the claims are decided again under fifty seeds', async ({ page }) => {
   await expect(page.getByText('True in 50 of 50 runs').first()).toBeVisible();
 });
 
-test('a stored view of an earlier release opens once, as the messages with their names; a press seeks', async ({
-  page,
-}) => {
+test('the messages have their names, and a press on one seeks', async ({ page }) => {
   await openRun(page, asWritten, 1003);
-  await page.evaluate(() => localStorage.setItem('zootrope:view', 'messages'));
-  await page.reload();
+  await view(page, 'Messages').click();
   const messages = page.getByRole('list', { name: 'Messages' });
   await expect(messages).toBeVisible();
   expect(await nowMs(page)).toBe(1003);

@@ -73,20 +73,6 @@ async function visit(page: Page, path: string): Promise<void> {
   await expect(page.locator('p')).toHaveText('Ready for offline use.');
 }
 
-async function deployAndVisitRelease(page: Page, path: string): Promise<void> {
-  write(hosted(path), {
-    'index.html': `<title>old</title><script>navigator.serviceWorker.register('offline.js')</script>`,
-    'assets/lazy-old.js': `export default 'old'`,
-    'offline.js': readFileSync('e2e/fixtures/offline-0.5.0.js', 'utf8'),
-  });
-  await page.goto(origin + path);
-  const state = async () => {
-    const registration = await navigator.serviceWorker.getRegistration();
-    return registration?.scope === location.href && registration.active?.state;
-  };
-  await expect.poll(() => page.evaluate(state)).toBe('activated');
-}
-
 const loadChunk = 'import(`./assets/lazy-${document.title}.js`).then((lazy) => lazy.default)';
 const loadData = `fetch('embed/data.json').then((response) => response.json())`;
 const askWorker = 'new Promise((resolve) => { worker.onmessage = ({ data }) => resolve(data); worker.postMessage(0) })';
@@ -114,7 +100,6 @@ test('copies on one host keep their own caches, and leave the host’s alone', a
     await deploy(path, version);
     await visit(page, path);
   }
-  await deployAndVisitRelease(page, '/released/');
   await page.evaluate(async () => (await caches.open('zootrope-notes')).put('/assets/lazy-new.js', new Response('')));
   await deploy('/', 'new');
   await visit(page, '/');
@@ -123,23 +108,7 @@ test('copies on one host keep their own caches, and leave the host’s alone', a
     await visit(page, path);
     await expectVersion(page, path === '/' ? 'new' : version);
   }
-  await page.goto(`${origin}/released/`);
-  expect(await page.evaluate(loadChunk)).toBe('old');
   expect(await page.evaluate(() => caches.has('zootrope-notes'))).toBe(true);
-});
-
-test('an upgrade from 0.5.0 serves its open tab, then removes only its own files', async ({ page, context }) => {
-  const oldTab = await context.newPage();
-  await deployAndVisitRelease(oldTab, '/a/inner/');
-  await deployAndVisitRelease(oldTab, '/a/');
-  await deploy('/a/', 'new');
-  await visit(page, '/a/');
-  expect(await oldTab.evaluate(loadChunk)).toBe('old');
-  await oldTab.close();
-  await expectToKeep(page, '/a/', ['/a/assets/lazy-new.js', '/a/inner/assets/lazy-old.js']);
-  await deploy('/a/inner/', 'new');
-  await visit(page, '/a/inner/');
-  expect(await page.evaluate(() => caches.keys())).not.toContainEqual(expect.stringMatching(/^zootrope-/));
 });
 
 test('an open tab keeps its build through two deployments, while new pages get the newest', async ({

@@ -24,7 +24,7 @@ export type SaveStatus = { is: 'saving'; percent: number } | { is: 'ready' } | {
 
 /**
  * All copies of the site on a host share one cache storage. The space, which no URL contains, keeps a folder's prefix from
- * matching its subfolders. Releases up to 0.5.0 delete every cache whose name starts with `zootrope-`, hence the colon.
+ * matching its subfolders.
  *
  * @param site the URL of the site's folder.
  */

@@ -43,7 +43,7 @@ export function addStepper(parent: ParentNode, options: StepperOptions): void {
     position.textContent = step.position;
     const isLast = at === count - 1;
     next.textContent = isLast ? 'Replay' : 'Next';
-    // Tests of released figures find this button by the word “next”.
+    // The manual tells other sites' tests to find this button by the word “next”.
     next.ariaLabel = isLast ? 'Replay: the first step is next' : null;
     back.ariaDisabled = String(at === 0);
     measure();

@@ -28,8 +28,7 @@ export interface DiagnosedClient extends Pick<ClientLog, 'name' | 'title' | 'isR
   main?: Account;
   /** The lines that report problems, by what they say, in the order of their first appearance. `explanation` is for a problem other than the main one. */
   lines?: (LogLines & { says: string; explanation?: string })[];
-  /** Absent in an answer that an earlier release left in the browser's history. */
-  unknownErrors?: UnknownErrors;
+  unknownErrors: UnknownErrors;
   /** Whether the program closed the last session that it opened. */
   isClosed: boolean;
 }

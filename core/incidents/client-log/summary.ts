@@ -72,7 +72,7 @@ const mostQuotes = 5;
 
 /** Quotes the errors about ZooKeeper that no diagnosis covers, fatal ones first. @returns undefined if there are none. */
 export function quoteUnknownErrors(logs: readonly DiagnosedClient[]): ErrorQuotes | undefined {
-  const { count, kept } = joinUnknownErrors(logs.flatMap(({ unknownErrors }) => unknownErrors ?? []));
+  const { count, kept } = joinUnknownErrors(logs.map(({ unknownErrors }) => unknownErrors));
   if (count === 0) return undefined;
   const fatalFirst = kept.toSorted((a, b) => Number(b.isFatal) - Number(a.isFatal));
   const groups = [...groupBy(fatalFirst, likenessOf).values()].slice(0, mostQuotes);

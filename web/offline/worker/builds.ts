@@ -9,9 +9,6 @@ export const currentCache = prefix + build;
 /** Holds the name of each tab's cache. A variable wouldn't do, because browsers stop an idle worker. */
 const tabsCache = `${prefix}tabs`;
 
-/** Up to 0.5.0, a cache was named after its build alone, so it may belong to any copy on the host, or to several. */
-const isLegacy = (name: string): boolean => /^zootrope-[\da-f]{12}$/.test(name);
-
 export async function rememberTab(clientId: string, itsBuild: string): Promise<void> {
   const tabs = await caches.open(tabsCache);
   await tabs.put(site + clientId, new Response(prefix + itsBuild));
@@ -35,28 +32,18 @@ export async function findInAnyBuild(file: string): Promise<Response | undefined
 
 async function otherCaches(): Promise<string[]> {
   const names = await caches.keys().catch(() => []);
-  return names.filter(
-    (name) => (name.startsWith(prefix) || isLegacy(name)) && ![currentCache, tabsCache].includes(name),
-  );
+  return names.filter((name) => name.startsWith(prefix) && ![currentCache, tabsCache].includes(name));
 }
 
 export async function deleteUnusedBuilds(): Promise<void> {
   const names = await otherCaches();
   const needed = await Promise.all((await openTabs()).map(({ id }) => cacheOfTab(id)));
-  // A tab that hasn't named its build is still loading, or is from 0.5.0 or earlier.
+  // A tab that hasn't named its build is still loading.
   if (needed.includes(undefined)) return;
   // One of the other caches is the next worker's.
   if (self.registration.installing ?? self.registration.waiting) return;
   const unused = names.filter((name) => !needed.includes(name));
-  await Promise.all(unused.map((name) => (isLegacy(name) ? deleteOwnFiles(name) : caches.delete(name))));
-}
-
-async function deleteOwnFiles(legacyCache: string): Promise<void> {
-  const cache = await caches.open(legacyCache);
-  const all = await cache.keys();
-  const own = all.filter(({ url }) => fileAt(url));
-  if (own.length > 0 && own.length === all.length) await caches.delete(legacyCache);
-  else await Promise.all(own.map((request) => cache.delete(request)));
+  await Promise.all(unused.map((name) => caches.delete(name)));
 }
 
 export async function forgetClosedTabs(): Promise<void> {

@@ -9,7 +9,7 @@
   import Knobs from '../../views/knobs/Knobs.svelte';
   import LogField from '../../views/log/LogField.svelte';
   import Tabs from '../../views/Tabs.svelte';
-  import type { SidebarPart } from './panes.ts';
+  import type { SidebarPart } from './visit.svelte.ts';
   import Variants from './Variants.svelte';
   import type { ExploreState } from './visit.svelte.ts';
 

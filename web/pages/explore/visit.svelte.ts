@@ -7,9 +7,10 @@ import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
 import { failureMessage } from '../../worker.ts';
 import { createComparison } from './comparison.svelte.ts';
-import { openStoredView, type SidebarPart } from './panes.ts';
 
 export type ExploreState = ReturnType<typeof createVisit>;
+
+export type SidebarPart = 'steps' | 'change' | 'if' | 'claims';
 
 /**
  * The state of the Explore page: the run that the address names, the cursor, and what is shown. It registers effects, so
@@ -48,10 +49,8 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
 
   /** Replaces the run. The cursor keeps its time, or stays at the start or the end. */
   function show(replace: () => void): void {
-    const isFirst = !shown;
     const { atMs, step, lastStep, isAtStart } = cursor;
     replace();
-    if (isFirst) sidebar.part = openStoredView(debugging) ?? sidebar.part;
     if (run.atMs !== null) seek(run.atMs, run.seq);
     else if (isAtStart) cursor.go(0);
     else if (step === lastStep) cursor.go(Infinity);
