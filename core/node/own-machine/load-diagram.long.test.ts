@@ -50,7 +50,7 @@ test('TypeScript needs no loader, and its guards are labelled as they were writt
       GO: { target: 'Done', guard: ({ context }: any) => isPaid(context) && most > _own.least } } }, Done: {} } };`;
   const { stdout, stderr } = await figure('order.ts', code, '--format', 'mermaid');
   expect(stderr).toBe('');
-  expect(stdout).toMatch(/Wanted[^]*\[isPaid\(context\) .* most \S+ \S*own\.least/);
+  expect(stdout).toMatch(/Wanted[^]*;isPaid\(context\) .* most #62; #95;own\.least/);
 });
 
 test('a name stays text in a page', async () => {
