@@ -1,6 +1,6 @@
 /** Draws a stage as the site's pages do, for the tests that pin it. */
 import { range } from '../../core/collections/range.ts';
-import { painterOf } from '../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../../lessons/drawing-painters.ts';
 import { svgFile } from '../../core/pictures/shapes/in-page.ts';
 import { styleRules } from '../../core/pictures/shapes/looks.ts';
 import type { Shape } from '../../core/pictures/shapes/shape.ts';

@@ -1,5 +1,5 @@
 import type { Check } from '../../core/analysis/check/verdict.ts';
-import type { DrawingChoice } from '../../core/pictures/drawings/builders.ts';
+import type { DrawingChoice } from '../drawing-builders.ts';
 import type { BandOf, LaneOf } from '../../core/pictures/timeline/run-view.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';

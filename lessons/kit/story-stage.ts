@@ -1,4 +1,4 @@
-import { builderOf } from '../../core/pictures/drawings/builders.ts';
+import { builderOf } from '../drawing-builders.ts';
 import type { Stage } from '../../core/pictures/stage/stage.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import type { Lesson } from './lesson.ts';

@@ -4,7 +4,7 @@ import type { LaneOf, RunView } from '../../core/pictures/timeline/run-view.ts';
 import { callsTo } from '../../core/analysis/facts/calls.ts';
 import { stepsOf } from '../../core/analysis/facts/steps.ts';
 import { ground, inTurn } from '../../core/pictures/timeline/spans.ts';
-import { loadSeconds } from '../../core/pictures/drawings/cascade/data.ts';
+import { loadSeconds } from './drawing/data.ts';
 
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;
 const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as const;

@@ -1,7 +1,7 @@
 /** Over what a reader can press and drag, the story's words agree with the run, its judge and its picture. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { painterOf } from '../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../drawing-painters.ts';
 import { stepsInto, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import { instantAt } from '../../core/pictures/stage/track.ts';

@@ -1,5 +1,5 @@
 /** `NAME-card.svg`: the picture on a card. Pages fetch it when the card comes into view: see `web/site/thumbnail.ts`. */
-import { painterOf } from '../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../../lessons/drawing-painters.ts';
 import type { Timeline } from '../../core/pictures/timeline/timeline.ts';
 import type { Shape } from '../../core/pictures/shapes/shape.ts';
 import { svgContent } from '../../core/pictures/timeline/timeline-svg.ts';

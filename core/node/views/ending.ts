@@ -4,7 +4,7 @@ import { restingAt } from '../../../lessons/kit/source/finished/still.ts';
 import { takeOf } from '../../../lessons/kit/source/finished/take.ts';
 import { gradeMarks } from '../../../lessons/kit/story/grade-marks.ts';
 import { endingOf } from '../../../lessons/kit/story/story-of.ts';
-import { painterOf } from '../../pictures/drawings/painters.ts';
+import { painterOf } from '../../../lessons/drawing-painters.ts';
 import { type ProofFrame, proofFramesDrawing } from '../../pictures/stage/paint/proof-frames.ts';
 import type { EndingInput } from '../../pictures/views/ending.ts';
 

@@ -1,5 +1,5 @@
-import { builderOf } from '../../pictures/drawings/builders.ts';
-import { painterOf } from '../../pictures/drawings/painters.ts';
+import { builderOf } from '../../../lessons/drawing-builders.ts';
+import { painterOf } from '../../../lessons/drawing-painters.ts';
 import { askedDesignTime, askedTime } from '../../embedding/fence/read-at.ts';
 import type { ResolvedRun } from '../../embedding/fence/resolved-run.ts';
 import { machineAlone, readView, type ViewRequest } from '../../embedding/fence/view-request.ts';

@@ -42,7 +42,7 @@ export interface Stage {
 }
 
 export interface StageDrawing {
-  /** Its folder in `core/pictures/drawings`. */
+  /** Selects the drawing's painter. */
   name: string;
   /** What its builder has computed for its painter. */
   data: unknown;

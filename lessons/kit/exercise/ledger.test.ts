@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { painterOf } from '../../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../../drawing-painters.ts';
 import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
 import { pacingOf } from '../../../core/pictures/stage/paint/pacing.ts';
 import { momentOf } from '../../../core/pictures/stage/paint/playback.ts';

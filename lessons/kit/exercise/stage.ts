@@ -2,7 +2,7 @@
 
 import { withSpawned } from '../../../core/simulator/cast/programs.ts';
 import { wordsOf } from '../../../core/pictures/timeline/lanes/words-of.ts';
-import { builderOf } from '../../../core/pictures/drawings/builders.ts';
+import { builderOf } from '../../drawing-builders.ts';
 import { claimsOf } from '../../../core/analysis/facts/claims.ts';
 import { actsOf } from '../../../core/analysis/facts/programs.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';

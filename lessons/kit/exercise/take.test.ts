@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { dataOf } from '../../../core/pictures/fixtures/drawing-data.ts';
-import { painterOf } from '../../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../../drawing-painters.ts';
 import { pacingOf } from '../../../core/pictures/stage/paint/pacing.ts';
 import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
 import { planStage } from '../../../core/pictures/stage/paint/plan.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { painterOf } from '../../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../../drawing-painters.ts';
 import { stepsOf } from '../../../core/analysis/facts/steps.ts';
 import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
 import { instantAt, type Instant } from '../../../core/pictures/stage/track.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { painterOf } from '../../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../../drawing-painters.ts';
 import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
 import idempotency from '../../idempotency/lesson.ts';
 import lockRecipe from '../../lock-recipe/lesson.ts';

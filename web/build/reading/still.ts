@@ -1,5 +1,5 @@
 /** A run's stage and timeline as HTML that needs no script. */
-import { painterOf } from '../../../core/pictures/drawings/painters.ts';
+import { painterOf } from '../../../lessons/drawing-painters.ts';
 import { describeStage } from '../../../core/pictures/stage/paint/describe.ts';
 import { pictureOf } from '../../../core/pictures/stage/paint/picture.ts';
 import type { StagePlan } from '../../../core/pictures/stage/paint/plan.ts';

@@ -7,7 +7,7 @@ import { storyStage } from '../../../../lessons/kit/story-stage.ts';
 import partialFailure from '../../../../lessons/partial-failure/lesson.ts';
 import { pictureProblems } from '../../fixtures/picture-problems.ts';
 import { describeStage } from '../../stage/paint/describe.ts';
-import { painterOf } from '../painters.ts';
+import { painterOf } from '../../../../lessons/drawing-painters.ts';
 
 /** @returns what a box shows at the end of a run. */
 function shownIn(box: string, lesson: Lesson, variant: string): string {

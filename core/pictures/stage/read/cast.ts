@@ -55,7 +55,7 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   cluster?: string;
   /** Numbered participants with this stem, such as `worker`, form a crowd however few they are. */
   crowd?: string;
-  /** Replaces the plain boxes. The name is that of a folder in `core/pictures/drawings`, and the options are for its builder. */
+  /** Replaces the plain boxes. The name selects a builder and a painter, and the options are passed to the builder. */
   drawing?: { name: string; options?: unknown };
   /** Participants that get no box. */
   hides?: readonly string[];
