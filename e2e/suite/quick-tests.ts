@@ -8,6 +8,7 @@ export const quickTests: Readonly<Record<string, string[]>> = {
     'core/simulator/{scenario,sim/server}/*.test.ts',
     'core/simulator/sim/ensemble.test.ts',
     'core/pictures/{words,timeline,strip,debugger,views,drawings/ledger}/**/*.test.ts',
+    'core/pictures/machine-names.test.ts',
     'core/pictures/sequence/*.test.ts',
     'core/pictures/stage/read/{causes,flights}.test.ts',
     'core/authoring/language/{parse,judge}/*.test.ts',

@@ -30,6 +30,8 @@ export interface StampedReplicaInput {
   clock: 'wall' | 'hybrid' | 'vector';
   /** How far ahead its wall clock is. */
   offsetMs: number;
+  /** Whether somebody keeps the replicas' clocks close together. The machine ignores it, but its listing says so. */
+  isSynced?: boolean;
 }
 
 /** A wall clock's time has the count 0. */

@@ -2,13 +2,21 @@
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import type { RecordedMachine } from '../../analysis/facts/recording/machines.ts';
 import { covers, finishOf, startOf } from '../../analysis/facts/recording/periods.ts';
+import type { MachineId } from '../../machines/catalogue.ts';
 import { machineOf } from '../../trace/participant-of.ts';
 import type { MachineMove, StageMachine } from '../stage/stage.ts';
 import { setValue, type Track } from '../stage/track.ts';
 import type { BoxLookup } from './wording.ts';
 
 /** The machines that have a chart, in the order in which a card offers them. */
-const chartedMachines = ['lock', 'election', 'breaker', 'retry', 'session', 'registrar'];
+const chartedMachines: readonly string[] = [
+  'lock',
+  'election',
+  'breaker',
+  'retry',
+  'session',
+  'registrar',
+] satisfies MachineId[];
 
 /** In place of a move's index: the actor is in no known state. */
 const nowhere = -1;

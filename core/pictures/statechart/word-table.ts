@@ -6,26 +6,29 @@
  * Words under an event alone must be true whichever guard held.
  */
 import { flawNotes } from '../stage/flaw-notes.ts';
+import type { MachineId, StateOf } from '../../machines/catalogue.ts';
 
 type WordTable = Readonly<Record<string, string>>;
 
-interface MachineWords {
+type ByState<State extends string, Row> = Readonly<Partial<Record<State, Row>>>;
+
+interface MachineWords<State extends string = string> {
   title?: string;
   /** Whose states they are, if not those of the process that runs it. */
   subject?: string;
   /** By path. It replaces a state's description, or gives a nested state that has none a box of its own. */
-  states?: WordTable;
+  states?: ByState<State, string>;
   /** By path, for a small room. By default, a state's name in the source. */
-  shorts?: WordTable;
+  shorts?: ByState<State | `${State}:${'succeeded' | 'failed'}`, string>;
   /** By path, the other states that count as that one in a run's chart. */
-  merged?: Readonly<Record<string, readonly string[]>>;
+  merged?: ByState<State, readonly State[]>;
   /** The same, for primers. */
-  coarse?: Readonly<Record<string, readonly string[]>>;
+  coarse?: ByState<State, readonly State[]>;
   triggers?: WordTable;
   /** The keys of the triggers that mean success. Their arrows are drawn even in a run that only fails. */
   successes?: readonly string[];
   /** By the path of a state that the machine returns to however it fares. Each outcome gets a box of its own: `idle:failed`. */
-  outcomes?: Readonly<Record<string, { succeeded: string; failed: string }>>;
+  outcomes?: ByState<State, { succeeded: string; failed: string }>;
   /** What a line at fault does in the chart, and the key of its arrow, by its entry in `flawNotes`. */
   flaws?: LineWords;
   /** What a changed line does in the chart, by a part of its code. */
@@ -707,4 +710,4 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'after term': 'its term ends',
     },
   },
-};
+} satisfies { [Id in MachineId]?: MachineWords<StateOf<Id>> };

@@ -1,4 +1,5 @@
 import { turnsAway } from '../../analysis/facts/calls.ts';
+import type { MachineId, StateOf } from '../../machines/catalogue.ts';
 import type { LiveRow, LiveStrip, StripBand } from './live-strip.ts';
 import type { StripCalls } from './strip.ts';
 import type { Stage, StageBox, ZooKeeperBox } from '../stage/stage.ts';
@@ -36,7 +37,7 @@ const bandsByMachine: Record<string, Record<string, StripBand>> = {
     suspended: { text: 'disconnected', tone: 'doubtful', pattern: 'dashed' },
     expired: { text: 'expired', tone: 'done' },
   },
-};
+} satisfies { [Id in MachineId]?: Partial<Record<StateOf<Id>, StripBand>> };
 
 /** A call over the wire is sent, or ends. */
 interface CallNews extends Instant {

@@ -45,7 +45,9 @@ interface Reading {
 
 function replicasOf(run: Run): StageReplicas | undefined {
   const { actors, trace } = run;
-  const addresses = ['stamped-replica', 'versioned-replica'].flatMap((machine) => addressesOf(actors, machine));
+  const addresses = (['stamped-replica', 'versioned-replica'] as const).flatMap((machine) =>
+    addressesOf(actors, machine),
+  );
   const warehouse = addressOf(actors, 'warehouse');
   const { writes, decisions, messages } = replicatedWritesOf(trace);
   if (addresses.length !== 2 || writes.length !== 2 || warehouse === undefined) return undefined;
@@ -53,7 +55,7 @@ function replicasOf(run: Run): StageReplicas | undefined {
   return {
     sites: [siteOf(reading, addresses[0]!), siteOf(reading, addresses[1]!)],
     messages: messages.map((message) => messageOf(reading, message)),
-    lagMs: numberOf(inputOf(actors, 'replication-lag'), 'lagMs') ?? 0,
+    lagMs: inputOf(actors, 'replication-lag')?.lagMs ?? 0,
     cuts: faultIntervals(trace, 'partition', reading.replicas[0]!).map(({ fromMs, toMs }) => ({
       fromMs,
       toMs: Math.min(toMs, never),

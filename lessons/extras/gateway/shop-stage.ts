@@ -1,4 +1,7 @@
-/** The game's stage at one instant: customers, the shop's line and the model's slots, with the calls between them. */
+/**
+ * The stage of the gateway game, in which the player runs a shop that passes its customers' orders on to a language model. It shows one
+ * instant: the rate of orders, the shop's line, the model's slots, and the calls between them.
+ */
 import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import { planStage, type StagePlan, type StageSize } from '../../../core/pictures/stage/paint/plan.ts';
 import type { FlightKind, PanelBox, Stage, StageFlight, Status } from '../../../core/pictures/stage/stage.ts';
@@ -12,12 +15,20 @@ import type { Order, Tally } from './tally.ts';
 const flightMs = 1500;
 const replies: Record<Order['fate'], FlightKind> = { served: 'answer', 'turned away': 'refusal', lost: 'error' };
 
+/** The places of the two wires in the stage's `wires`. */
+const [customerWire, modelWire] = [0, 1];
+
+/** @returns a track that has this value from the start of the day. */
 const always = <T>(value: T): Track<T> => [[0, 0, value]];
 
-/** The stage follows the day's script, because the run is a millisecond behind while the player reads about an incident. */
+/**
+ * @returns the latest value that the day's incidents have given to a setting. It is read from their script, because the run pauses a
+ * millisecond before an incident while the player reads about it, and the stage should already show the incident.
+ */
 function scripted(field: 'servers' | 'gapMs', nowMs: number): number | undefined {
   const cues = incidents.flatMap((incident) => incident.cues);
-  return numberOf(cues.findLast(([at, , event]) => field in event && 1000 * at <= nowMs)?.[2], field);
+  const [, , latest] = cues.findLast(([atSecond, , event]) => field in event && 1000 * atSecond <= nowMs) ?? [];
+  return numberOf(latest, field);
 }
 
 function healthAt(nowMs: number): Status {
@@ -41,12 +52,12 @@ function flightsAt({ orders, load }: Tally, nowMs: number): StageFlight[] {
     });
   }
   for (const { cameMs, endedMs, fate } of orders) {
-    send(cameMs, 0, 'call');
-    send(endedMs, 0, replies[fate]);
+    send(cameMs, customerWire, 'call');
+    send(endedMs, customerWire, replies[fate]);
   }
   for (const { from, to, abandoned } of load.jobs) {
-    send(from.atMs, 1, 'call');
-    send(to?.atMs ?? Infinity, 1, abandoned ? 'late' : 'answer');
+    send(from.atMs, modelWire, 'call');
+    send(to?.atMs ?? Infinity, modelWire, abandoned ? 'late' : 'answer');
   }
   return flights;
 }
@@ -90,13 +101,13 @@ export function shopStage(tally: Tally, { atOnce }: GameSettings, nowMs: number)
 }
 
 /** Where each box begins and ends, as shares of the stage's width. */
-const wideColumns = { people: [0, 0.12], shop: [0.22, 0.53], model: [0.63, 1] } as const;
-const narrowColumns = { people: [0, 0.18], shop: [0.25, 0.54], model: [0.61, 1] } as const;
+const wideColumns = { people: { from: 0, to: 0.12 }, shop: { from: 0.22, to: 0.53 }, model: { from: 0.63, to: 1 } };
+const narrowColumns = { people: { from: 0, to: 0.18 }, shop: { from: 0.25, to: 0.54 }, model: { from: 0.61, to: 1 } };
 
-/** The usual plan would give the customers' one number as much room as the line. */
+/** The usual layout would make the customers' box, which shows only one number, as wide as the shop's. */
 export function planShop(stage: Stage, size: StageSize): StagePlan {
   const plan = planStage(stage, size);
-  const frames = Object.entries(plan.isTight ? narrowColumns : wideColumns).map(([id, [from, to]]): [string, Box] => [
+  const frames = Object.entries(plan.isTight ? narrowColumns : wideColumns).map(([id, { from, to }]): [string, Box] => [
     id,
     { x: from * size.width, y: 0, width: (to - from) * size.width, height: size.height },
   ]);

@@ -37,7 +37,7 @@ function poolOf({ actors, trace }: Run): StageWorkerPool | undefined {
     queue: listRequests(trace).map((request) => queuedRead(request, names, { workers, customers })),
     customers,
     deadlineMs: numberOf(retry.input, 'deadlineMs')!,
-    timeoutMs: numberOf(inputOf(actors, 'callTimeout'), 'totalMs'),
+    timeoutMs: inputOf(actors, 'callTimeout')?.totalMs,
     failuresMs: stepsOf(trace, 'retry')
       .filter(({ event }) => event.type === 'settled' && !isSuccess(event))
       .map(({ atMs }) => atMs),

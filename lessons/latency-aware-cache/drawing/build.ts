@@ -28,7 +28,7 @@ const isRefused = (call: RequestInterval): boolean => call.answer !== undefined 
 
 /** @returns undefined, unless the run has a cache that starts warm. */
 function tiersOf({ actors, trace }: Run): StageTiers | undefined {
-  const [crowd, cache, store, source] = ['arrivals', 'cache', 'flakyService', 'workerQueue'].map((machine) =>
+  const [crowd, cache, store, source] = (['arrivals', 'cache', 'flakyService', 'workerQueue'] as const).map((machine) =>
     addressOf(actors, machine),
   );
   if (!crowd || !cache || !store || !source) return undefined;

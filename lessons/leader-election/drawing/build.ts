@@ -5,7 +5,6 @@ import { queueOf } from '../../../core/analysis/facts/holdings.ts';
 import { joinIntervals } from '../../../core/analysis/facts/intervals.ts';
 import { recordsOfKind, sentMs, stepsOf } from '../../../core/analysis/facts/steps.ts';
 import { checksTokens, writesOf } from '../../../core/analysis/facts/writes.ts';
-import { numberOf } from '../../../core/trace/fields.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { ScreenClock } from '../../../core/pictures/stage/screen-clock.ts';
@@ -36,7 +35,7 @@ function electionOf({ boxes }: Stage, run: Run): ElectionBoard | undefined {
   const { trace, actors } = run;
   const idsIn = (tier: Tier) => boxes.filter((box) => box.tier === tier).map(({ id }) => id);
   const [elector] = idsIn('above');
-  const everyMs = numberOf(inputOf(actors, 'orders'), 'everyMs');
+  const everyMs = inputOf(actors, 'orders')?.everyMs;
   if (elector === undefined || everyMs === undefined) return undefined;
   const sessions = boxes.flatMap((box) => (box.kind === 'zookeeper' ? box.sessions : []));
   const line = lineOf(trace, sessions);

@@ -4,12 +4,13 @@ import { stepsOf } from '../../../core/analysis/facts/steps.ts';
 import { columnsOf } from '../../../core/pictures/stage/paint/plan-across.ts';
 import type { Stage, StageBox } from '../../../core/pictures/stage/stage.ts';
 import { setValue, type Track } from '../../../core/pictures/stage/track.ts';
-import { applyToBudget, openingBalance, type RetryBudget, tokensLeft } from '../../../core/machines/retry/budget.ts';
+import { applyToBudget, openingBalance, tokensLeft } from '../../../core/machines/retry/budget.ts';
 import { emits } from '../../../core/pictures/stage/read/actors.ts';
 import { ownedBy } from '../../../core/pictures/stage/read/actors.ts';
 import type { DrawingBuilder } from '../../../core/pictures/stage/read/drawing-builder.ts';
 import { latest } from '../../../core/pictures/stage/read/open-tracks.ts';
 import type { Run } from '../../../core/pictures/stage/read/run.ts';
+import type { InputOf } from '../../../core/machines/catalogue.ts';
 import { numberOf, textOf } from '../../../core/trace/fields.ts';
 import { type CascadeCall, type CascadeLayer, longestHopMs, type StageCascade } from './data.ts';
 
@@ -72,7 +73,7 @@ function layerOf(run: Run, { id, kind, members }: StageBox): CascadeLayer | unde
 
 /** Limitation: it follows only a budget that calls earn, not one that answers do. */
 function budgetAt({ trace, actors }: Run, address: string): CascadeLayer['budget'] {
-  const { budget } = actors[address]!.input as { budget: RetryBudget };
+  const { budget } = actors[address]!.input as InputOf<'retryBudget'>;
   const tokens: Track<number> = [];
   const denied: Track<number> = [];
   let balance = openingBalance(budget);

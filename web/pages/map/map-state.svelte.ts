@@ -1,3 +1,7 @@
+/**
+ * The state of the page of danger maps. A map shows which faults do harm, by when a fault begins and how long it lasts, and a `spot`
+ * is one such pair of times. An `Atlas` has all the maps of a lesson or a scenario: its `sheets` are one map for each remedy.
+ */
 import type { Timeline } from '../../../core/pictures/timeline/timeline.ts';
 import type { Atlas, RemedyMap } from '../../../lessons/kit/map/atlas.ts';
 import { knobsAt, type MapPoint, onMap } from '../../../lessons/kit/map/danger-map.ts';
@@ -28,12 +32,12 @@ const createTextWorker = (): TextWorker =>
 /** How long the figure continues after the fault. */
 const aftermathMs = 5000;
 
-/** The run at the selected spot. Only the worker that the atlas needs is ever started. */
+/** Simulates the run at the selected point of a map. Lessons and scenarios have different workers, and only the one in use is started. */
 export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorker()) {
   const lessonWorker = createRunWorker<'spot'>();
   let shown = $state.raw<SelectedRun>();
   let failure = $state('');
-  /** One run at a time. Of the spots selected meanwhile, only the last is run. */
+  /** Only one run is simulated at a time. If the reader selects several points meanwhile, only the last is simulated next. */
   let isRunning = false;
   let next: Selection | undefined;
 
@@ -71,7 +75,7 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
   }
 
   return {
-    /** Stays complete while the next run is being simulated. */
+    /** The last finished run, which stays on the page while the next one is being simulated. */
     get shown() {
       return shown;
     },
@@ -85,18 +89,18 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
   };
 }
 
-/** The maps of a reader's text while they are being refined. */
+/** The maps of a reader's scenario, which get finer as the workers simulate more points. */
 export interface TextSurveys {
-  /** Undefined for a text that has no map, and when a worker fails first. */
+  /** Resolves to undefined if the scenario has no map, or if a worker fails before the maps are known. */
   atlas: Promise<Atlas | undefined>;
-  /** The finest survey so far, by sheet. */
+  /** The finest results so far, by the id of each remedy's map. */
   surveys: Record<string, Survey>;
   failure: string;
-  /** Already warm, for single runs. */
+  /** One of the workers, which has loaded the simulator already and so can answer quickly for a selected point. */
   worker: TextWorker;
 }
 
-/** Shares the sheets among up to four workers. Each computes the atlas for itself, so that none waits for another. */
+/** Divides the maps among up to four workers. Each worker derives the list of maps by itself, so that none waits for another. */
 export function surveyText(text: string): TextSurveys {
   const workers = Array.from({ length: Math.min(navigator.hardwareConcurrency || 1, 4) }, createTextWorker);
   const surveys = $state<TextSurveys['surveys']>({});
@@ -125,7 +129,7 @@ export function surveyText(text: string): TextSurveys {
   };
 }
 
-/** The selected remedy and spot. */
+/** The selected point, and the id of the remedy on whose map it lies. */
 export interface MapSelection extends MapPoint {
   sheet: string;
 }

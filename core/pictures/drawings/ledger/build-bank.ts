@@ -6,7 +6,6 @@ import { stepsOf } from '../../../analysis/facts/steps.ts';
 import { elided } from '../../shapes/shape.ts';
 import type { Status } from '../../stage/stage.ts';
 import { instantOf } from '../../stage/track.ts';
-import type { ChargeInput } from '../../../machines/idempotency/charge.ts';
 import { addressOf, inputOf } from '../../stage/read/actors.ts';
 import { beforeStart } from '../../stage/read/open-tracks.ts';
 import type { Run } from '../../stage/read/run.ts';
@@ -27,7 +26,7 @@ export function paymentsOf(run: Run): Transfer[] {
 
 /** A key that the bank ignores isn't shown. */
 function keyOf({ actors }: Run, { body }: Transfer): string | undefined {
-  return (inputOf(actors, 'charge') as ChargeInput).knowsKeys ? textOf(body, 'key') : undefined;
+  return inputOf(actors, 'charge')!.knowsKeys ? textOf(body, 'key') : undefined;
 }
 
 /** A long key keeps both its ends, since two keys may differ at either. */

@@ -5,7 +5,6 @@ import type { CardBox, Stage, StageBox, StageRound } from '../../stage/stage.ts'
 import { inputOf } from '../../stage/read/actors.ts';
 import type { BuiltDrawing } from '../../stage/read/drawing-builder.ts';
 import type { Run } from '../../stage/read/run.ts';
-import { textOf } from '../../../trace/fields.ts';
 import type { Trace } from '../../../trace/record.ts';
 import { boardWritesOf, countdownIn } from './build-parts.ts';
 import type { LeaseRounds, LeaseTerm } from './data.ts';
@@ -18,7 +17,7 @@ export function buildLeaseRounds(stage: Stage, run: Run): BuiltDrawing<LeaseRoun
   const store = stage.boxes.find((box) => box.tier === 'below' && box !== cluster)?.id;
   if (!cluster || votes?.is !== 'rounds' || !holder || !store || stage.boxes.length > 3) return undefined;
   const dial = countdownIn(stage, holder);
-  const termMs = textOf(inputOf(run.actors, 'lockHolder'), 'stopsOn') === 'nothing' ? undefined : dial.termMs;
+  const termMs = inputOf(run.actors, 'lockHolder')?.stopsOn === 'nothing' ? undefined : dial.termMs;
   const counted = beliefsOf(run.trace, 'lock').map(({ who, fromMs, toMs }): LeaseTerm => {
     const dueMs = dial.endsMs.filter(([atMs]) => atMs >= fromMs && atMs < toMs);
     return { who, fromMs, toMs, countedFromMs: fromMs, dueMs };

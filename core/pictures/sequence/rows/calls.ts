@@ -1,4 +1,4 @@
-/** What callers, breakers and banks do between their messages. */
+/** The notes of a sequence diagram about what happens between messages: timeouts, charges, and a breaker's changes of state. */
 import { breakerSteps } from '../../../analysis/facts/breaker.ts';
 import { errorIn } from '../../../analysis/facts/calls.ts';
 import { chargesOf } from '../../../analysis/facts/charges.ts';
@@ -26,21 +26,23 @@ export function readCalls(source: SequenceSource): SequenceFindings {
   };
 }
 
+/** A note for each attempt of a call that times out. */
 function timeoutNotes(source: SequenceSource): SequenceEntry[] {
-  const { run, cast, tries, episodes } = source;
-  // A failure that no error's arrow shows.
+  const { run, cast, tries: attempts, episodes } = source;
+  // These calls fail without an error reply, so no arrow shows the failure and a note has to.
   const failures = run.harms.filter((harm) => harm.kind === 'failed-call' && !messageOfHarm(source, harm));
-  const failing = new Set(failures.map(({ seq }) => episodes.bySeq[seq]));
-  return [...tries].flatMap(([{ from, to, sent }, { timeout, number = 1 }]) => {
+  // An episode is a record together with all that follows from it at once, such as a timeout and the failure that it causes.
+  const failingEpisodes = new Set(failures.map(({ seq }) => episodes.bySeq[seq]));
+  return [...attempts].flatMap(([{ from, to, sent }, { timeout, number = 1 }]) => {
     if (!timeout) return [];
     const after = `after ${formatDuration(timeout.atMs - sent.atMs)}`;
     const column = cast.boxOf(from)!.id;
-    // A service sees that a caller closes its connection, but not why.
+    // The caller is somebody's own code. We see that it closes its connection, but not whether a timeout is the reason.
     if (run.trace.header.ownCode?.onDemand) return noteEntry(timeout, column, 'plain', `Hangs up ${after}`);
     const kind = `Times out ${after}`;
     const isInDoubt = paymentRoleOf(cast, to) === 'charge' && number === 1;
     const text = isInDoubt ? `${kind}, and can’t tell whether the card was charged` : kind;
-    if (!failing.has(episodes.bySeq[timeout.seq]))
+    if (!failingEpisodes.has(episodes.bySeq[timeout.seq]))
       return noteEntry(timeout, column, 'plain', text, { kind, isTimeout: true });
     return noteEntry(timeout, column, 'harm', `${text}. Gives up`);
   });
@@ -63,7 +65,7 @@ function chargeNotes({ run, cast }: SequenceSource): SequenceEntry[] {
   });
 }
 
-/** The bank recognises a retry by its idempotency key. */
+/** A note wherever the bank recognises a retry by its idempotency key. */
 function keyNotes({ run, cast }: SequenceSource): SequenceEntry[] {
   const isRecognised = ({ event, effects }: Step): boolean =>
     event.type === 'call' &&

@@ -9,6 +9,7 @@ import { endMsOf, type Step, stepsOf, stepsWith } from '../../../analysis/facts/
 import { writesOf } from '../../../analysis/facts/writes.ts';
 import type { CardBox, Status } from '../../stage/stage.ts';
 import { type Instant, valueAt } from '../../stage/track.ts';
+import type { MachineId } from '../../../machines/catalogue.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { numberOf, textOf } from '../../../trace/fields.ts';
 import type { RecordOf } from '../../../trace/record.ts';
@@ -45,7 +46,15 @@ export function readLocks(source: SequenceSource): SequenceFindings {
   return { entries, periods: [...periods, ...workPeriods(source, contenders)] };
 }
 
-const holdingMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', 'lease', 'registrar'];
+const holdingMachines: readonly MachineId[] = [
+  'lock',
+  'kazooLock',
+  'homemadeLock',
+  'singleZnodeLock',
+  'lockClient',
+  'lease',
+  'registrar',
+];
 
 /** @returns the cards whose bars show what they hold. */
 export function contendersOf({ cast }: SequenceSource): CardBox[] {
@@ -180,7 +189,7 @@ function beginsTerm({ effects }: Step): boolean {
 
 function storeNotes(source: SequenceSource): SequenceEntry[] {
   const { run, cast } = source;
-  const stores = ['resource', 'guardedStore', 'report'].flatMap((machine) => cast.addressesOf(machine));
+  const stores = (['resource', 'guardedStore', 'report'] as const).flatMap((machine) => cast.addressesOf(machine));
   const harmed = new Set(run.harms.map(({ seq }) => seq));
   return stores.flatMap((store) => {
     const column = cast.boxOf(store)?.id;

@@ -79,7 +79,7 @@ function timeoutsOf({ run, boxOf, machineAt }: StageCast): Map<string, Step> {
 
 /** By box. */
 function limitsOf({ run, addressesOf, boxOf }: StageCast): Map<string | undefined, number> {
-  const retrying = ['retry', 'caller', 'hedge'].flatMap((machine) => addressesOf(machine));
+  const retrying = (['retry', 'caller', 'hedge'] as const).flatMap((machine) => addressesOf(machine));
   return new Map(
     retrying.map((address) => [boxOf(address)?.id, numberOf(run.actors[address]!.input, 'totalCalls') ?? Infinity]),
   );

@@ -5,7 +5,7 @@ import type { SequenceSource, TimedPeriod } from './entry.ts';
 
 /** @returns the stretches of work, each until it is due to end. */
 export function workOf({ run, cast, isCandidate }: SequenceSource): { column: string; step: Step; forMs: number }[] {
-  const workers = ['errand', 'lockHolder'].flatMap((machine) => cast.addressesOf(machine));
+  const workers = (['errand', 'lockHolder'] as const).flatMap((machine) => cast.addressesOf(machine));
   // A leader's timer is only the time until its next write.
   return workers
     .filter((address) => !isCandidate(address))

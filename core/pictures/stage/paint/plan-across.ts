@@ -1,30 +1,33 @@
-/** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
+/** Lays a stage out in columns, from left to right: the shared resources, the clients, and the services that the clients call. */
 import { sum } from '../../../collections/sum.ts';
 import type { Box } from '../../shapes/shape.ts';
 import { stack } from './divide.ts';
 import { phoneWidth } from './phone.ts';
 import type { Stage, StageBox, StagePart } from '../stage.ts';
 
-/** Cards that each call the next get a column each. A panel that calls ZooKeeper stands under its other clients. */
+/** Clients share one column, unless they form a chain in which each calls the next. A panel that calls ZooKeeper counts as a client. */
 export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
   const isClient = ({ id, kind }: StageBox) =>
     kind === 'panel' && wires.some(({ between }) => between[0] === id && between[1] === 'zookeeper');
-  const [below = [], code = [], above = []] = ['below', 'code', 'above'].map((tier) =>
+  const [resources = [], clients = [], services = []] = ['below', 'code', 'above'].map((tier) =>
     boxes
       .filter((box) => (isClient(box) ? 'code' : box.tier) === tier)
       .sort((a, b) => Number(isClient(a)) - Number(isClient(b))),
   );
-  const isChain = code
+  const isChain = clients
     .slice(1)
-    .every(({ id }, i) => wires.some(({ between }) => between[0] === code[i]!.id && between[1] === id));
-  return [below, ...(isChain ? code.map((box) => [box]) : [code]), above].filter((column) => column.length > 0);
+    .every(({ id }, i) => wires.some(({ between }) => between[0] === clients[i]!.id && between[1] === id));
+  return [resources, ...(isChain ? clients.map((box) => [box]) : [clients]), services].filter(
+    (column) => column.length > 0,
+  );
 }
 
 /** Whether every wire would join neighbouring columns, and no column would be overfull. */
 export function suitsAcross(stage: Stage): boolean {
   const columns = columnsOf(stage);
   const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
-  const mostBeside = (box: StageBox) => {
+  /** How many boxes fit in a column that contains this box. */
+  const columnCapacity = (box: StageBox) => {
     if (box.kind === 'panel' && box.parts[0]?.is === 'countdown') return 4;
     if (box.kind === 'zookeeper')
       return box.servers.length > 0 ? 0 : stage.boxes.some(({ kind }) => kind === 'crowd') ? 2 : 1;
@@ -34,17 +37,17 @@ export function suitsAcross(stage: Stage): boolean {
     !(stage.isRecorded && stage.boxes.length > 2) &&
     stage.wires.length > 0 &&
     stage.wires.every(({ between }) => Math.abs(placeOf(between[0]) - placeOf(between[1])) === 1) &&
-    columns.every((column) => column.every((box) => column.length <= mostBeside(box)))
+    columns.every((column) => column.every((box) => column.length <= columnCapacity(box)))
   );
 }
 
-/** A breaker is a switch in its card's wire, unless the card itself stands between a caller and the service. */
+/** If a stage has only a client and a service, the client's breaker is drawn as a switch in the wire between them. */
 export function partInWire({ boxes }: Stage, box: StageBox): StagePart | undefined {
   const isAlone = boxes.length === 2 && boxes.some(({ tier }) => tier === 'above');
   return isAlone && box.kind === 'card' ? box.parts.find(({ is }) => is === 'breaker') : undefined;
 }
 
-/** In rows, a card's heartbeats take no room of their own. */
+/** @returns the parts that need room inside a card. When the stage is laid out in rows, heartbeats need none. */
 export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StagePart[] {
   const inWire = isAcross ? partInWire(stage, box) : undefined;
   return box.kind === 'card'
@@ -52,21 +55,22 @@ export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StageP
     : [];
 }
 
-/** Whether a story draws the timers of a call. Beside a crowd there is room only for its stopwatch. */
+/** Whether a story draws all the timers of a call. A stage with a crowd has room only for the call's stopwatch. */
 export function hasTimers({ boxes, isStory }: Pick<Stage, 'boxes' | 'isStory'>): boolean {
   const isTimed = boxes.some((box) => box.kind === 'card' && box.parts[0]?.is === 'stopwatch');
   return isStory === true && isTimed && boxes.every(({ kind }) => kind !== 'crowd');
 }
 
-/** A breaker's window runs under all the columns, and so do the timers of a call. */
+/** @returns the height in pixels of the band under the columns, which shows the timers of a call or a breaker's window of calls. */
 export function windowHeight({ boxes, isStory }: Stage, width: number): number {
   if (hasTimers({ boxes, isStory })) return width < phoneWidth ? 112 : 152;
   const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
   return hasWindow ? (width < phoneWidth ? 66 : 80) : 0;
 }
 
-/** In a chain the wires are too short for long labels of messages, which go above and under the boxes. */
+/** The wires of a chain are too short for the labels of messages, so bands of this height above and under the boxes hold them. */
 const labelBand = 30;
+/** A card without parts is never taller than this. */
 const tallestBareCard = 92;
 
 /** @param head the height of ZooKeeper's heading, which has to stay clear of the rows of its clients. */
@@ -78,7 +82,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   const band = columns.length > 3 && !stage.clock ? labelBand : 0;
   const hasZooKeeper = stage.boxes.some(({ kind }) => kind === 'zookeeper');
   const frames = new Map<string, Box>();
-  // The longer wire is ZooKeeper's, for its labels, or else the one that writes take.
+  // Of the two gaps between three columns, the one with more labels is wider: usually the service's, but the resource's in a story about writes.
   const wireWeights = isAboutWrites(stage) ? [1.18, 0.82, 0] : [0.82, 1.18, 0];
   let x = 0;
   for (const [index, boxes] of columns.entries()) {
@@ -100,6 +104,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   return frames;
 }
 
+/** @returns how tall a box is, relative to a plain box in the same column. */
 function heightWeight(box: StageBox): number {
   if (box.kind === 'card' && box.parts[0]?.is === 'countdown' && box.listing.lines.length > 0) return 1.7;
   if (box.kind === 'card' && box.parts[0]?.is === 'stopwatch') return 2;
@@ -125,6 +130,7 @@ const isAboutWrites = ({ isMirrored, boxes }: Stage): boolean => isMirrored === 
 const hasNamedPages = (box: StageBox): boolean =>
   box.kind === 'panel' && box.parts.some((part) => part.is === 'page' && part.name !== undefined);
 
+/** For a stage that draws the timers of a call. */
 const timerShares: ColumnShares = {
   wide: { below: 0.2, code: 0.3, above: 0.16 },
   narrow: { below: 0.24, code: 0.34, above: 0.24 },
@@ -135,7 +141,7 @@ const plainShares: ColumnShares = {
   narrow: { below: 0.21, code: 0.3, above: 0.26 },
 };
 
-/** Stages of three columns in which something needs more room than `plainShares` gives it. The first that suits counts. */
+/** Stages of three columns in which something needs more room than `plainShares` gives it. The first row that suits is used. */
 const specialShares: (ColumnShares & { suits: (stage: Stage) => boolean })[] = [
   { suits: ({ boxes }) => boxes.some(hasRounds), wide: { below: 0.21, code: 0.23, above: 0.42 } },
   { suits: hasTimers, ...timerShares },
@@ -170,6 +176,7 @@ function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean
   if (columns > 3) return chainFill[box.tier] / columns;
   if (columns === 3) return shareIn(specialShares.find(({ suits }) => suits(stage)) ?? plainShares);
   if (hasTimers(stage)) return shareIn(timerShares);
+  // The remaining cases have two columns. A pool of workers needs nearly the whole width.
   if (stage.boxes.some(hasHerd)) return box.tier === 'above' ? 0.4 : 0.48;
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;
   return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);

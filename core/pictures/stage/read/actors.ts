@@ -3,6 +3,7 @@ import type { Step } from '../../../analysis/facts/steps.ts';
 import { groupBy } from '../../../collections/group-by.ts';
 import { memoizeByKey } from '../../../collections/memoize-by-key.ts';
 import type { Actors } from '../../../kernel/actor.ts';
+import type { InputOf, MachineId } from '../../../machines/catalogue.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 
 /** A crowd asks once for each member, so the addresses are grouped only once. */
@@ -20,18 +21,18 @@ const addressesByMachine = memoizeByKey(
   new WeakMap(),
 );
 
-export function addressesOf(actors: Actors, machine: string): string[] {
+export function addressesOf(actors: Actors, machine: MachineId): string[] {
   return [...(addressesByMachine(actors).get(machine) ?? [])];
 }
 
 /** @returns the address of the first actor that runs this machine. */
-export function addressOf(actors: Actors, machine: string): string | undefined {
+export function addressOf(actors: Actors, machine: MachineId): string | undefined {
   return addressesByMachine(actors).get(machine)?.[0];
 }
 
 /** @returns the input of the first actor that runs this machine. */
-export function inputOf(actors: Actors, machine: string): object | undefined {
-  return actors[addressOf(actors, machine) ?? '']?.input;
+export function inputOf<Id extends MachineId>(actors: Actors, machine: Id): InputOf<Id> | undefined {
+  return actors[addressOf(actors, machine) ?? '']?.input as InputOf<Id> | undefined;
 }
 
 export function emits({ effects }: Step, type: string): boolean {

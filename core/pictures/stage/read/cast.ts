@@ -5,6 +5,7 @@ import type { Words } from '../../words/state-words.ts';
 import type { Tier } from '../stage.ts';
 import type { Instant, Track } from '../track.ts';
 import type { Actors } from '../../../kernel/actor.ts';
+import type { MachineId } from '../../../machines/catalogue.ts';
 import type { Naming } from '../../../text/names.ts';
 import type { Feed, Stream } from '../../../trace/feed.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
@@ -26,7 +27,7 @@ export interface Cast extends Naming {
    */
   omits?: readonly ('sessions' | 'patience' | 'recipe')[];
   /** The machine whose state every card shows, in place of its most telling one. */
-  speaker?: string;
+  speaker?: MachineId;
   /** Pairs of participants, the caller first. By default, those whose actors name each other in their wires or inputs. */
   wires?: readonly (readonly [string, string])[];
   /** How many servers ZooKeeper has; 1 by default. */
@@ -68,7 +69,7 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   /** How a client's own side of its session is drawn. */
   client?: 'countdown' | 'heart';
   /** The id of the machine that has the bug, if its statechart wouldn't open first otherwise. */
-  machine?: string;
+  machine?: MachineId;
   /** The cards whose code is listed. */
   code?: readonly string[];
 }
@@ -88,8 +89,7 @@ export interface Hindsight {
 /** A machine of a box. */
 export interface Member {
   address: string;
-  /** The machine's id: `kazooLock`. */
-  machine: string;
+  machine: MachineId;
   input: object;
   steps: Stream<Step>;
 }
@@ -101,7 +101,7 @@ export function membersOf(feed: Feed, { actors }: Pick<Cast, 'actors'>, particip
     .filter((address) => wanted?.has(participantOf(address)) ?? true)
     .map((address) => {
       const { machine, input } = actors[address]!;
-      return { address, machine: machine.id, input, steps: feed.steps(address) };
+      return { address, machine: machine.id as MachineId, input, steps: feed.steps(address) };
     });
 }
 

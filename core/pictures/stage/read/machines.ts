@@ -2,6 +2,7 @@ import type { Step } from '../../../analysis/facts/steps.ts';
 import { mostNamed } from '../has-chart.ts';
 import type { MachineMove, Stage, StageMachine } from '../stage.ts';
 import { firedTimer } from '../../words/fired-timer.ts';
+import type { MachineId } from '../../../machines/catalogue.ts';
 import type { Feed, Stream } from '../../../trace/feed.ts';
 import { numberOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
@@ -12,26 +13,33 @@ import { boxFinder, type BoxRole } from './roles.ts';
 type Actor = StageMachine['actors'][number];
 
 /** The machines that lessons are about, in the order in which a box offers them. */
-const mainMachines = [
-  ...['program', 'caller', 'election', 'breaker', 'follower', 'registrar', 'reader', 'taskSeeker', 'taskWorker'],
+const mainMachines: readonly MachineId[] = [
+  'program',
+  'caller',
+  'election',
+  'breaker',
+  'follower',
+  'registrar',
+  'reader',
+  'taskSeeker',
+  'taskWorker',
   // A job's code is on its card, and the lock is one line of it.
   'scheduledJob',
-  ...[
-    'lock',
-    'homemadeLock',
-    'singleZnodeLock',
-    'kazooLock',
-    'lockClient',
-    'lease',
-    'semaphore',
-    'retry',
-    'kazooRetry',
-    'relay',
-  ],
+
+  'lock',
+  'homemadeLock',
+  'singleZnodeLock',
+  'kazooLock',
+  'lockClient',
+  'lease',
+  'semaphore',
+  'retry',
+  'kazooRetry',
+  'relay',
 ];
 
-/** The states of these only say whether a timer runs. Without another machine, they say nothing about a box's code. */
-const timerMachines = ['callTimeout', 'cache'];
+/** The states of these machines only say whether a timer runs, so a box that has no other machine gets no statechart. */
+const timerMachines: readonly string[] = ['callTimeout', 'cache'] satisfies MachineId[];
 
 /** Limitation: a machine that changes state more often, as a timeout does in a stream of calls, is left off the stage. */
 const mostChanges = 10_000;

@@ -2,6 +2,7 @@
 
 import type { Status } from '../../stage.ts';
 import type { Track } from '../../track.ts';
+import type { ByMachine } from '../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../trace/feed.ts';
 import { textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
@@ -13,8 +14,8 @@ import { believing, longestShort, machineStatusOf, stateOf } from './states.ts';
 import { holderAfter } from './stores.ts';
 import type { ZnodeLife } from './ensemble/tree.ts';
 
-/** By machine, what it believes while it holds. The first that a process has speaks for it. */
-export const beliefWords: Readonly<Record<string, string>> = {
+/** What each machine believes while it is the holder. If a process runs several of them, its card shows the first in this table. */
+export const beliefWords: ByMachine<string> = {
   election: 'I lead',
   log: 'I lead',
   registrar: 'I’m listed',
@@ -58,7 +59,7 @@ function judgedBelief(feed: Feed, cast: Cast, member: Member): Track<Status> {
     return event.type === 'hang' ? true : undefined;
   });
   const belief = beliefWords[member.machine]!;
-  const isIdle = trackOf(feed, member.steps, ({ to }) => belief === beliefWords['lock'] && to === 'idle');
+  const isIdle = trackOf(feed, member.steps, ({ to }) => belief === beliefWords.lock && to === 'idle');
   const words = believing(belief, belief.length > longestShort ? 'I hold it' : belief);
   const beliefs = derived(feed, [states, isIdle, truth, isClosing, hangs], (): Status | undefined => {
     const [state, fact] = [latest(states), latest(truth)];

@@ -1,6 +1,7 @@
 import type { Step } from '../../../../analysis/facts/steps.ts';
 import type { CardBox, Stage, StageBox } from '../../stage.ts';
 import type { Track } from '../../track.ts';
+import type { MachineId } from '../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
@@ -11,7 +12,14 @@ import { leaseMachines } from './states.ts';
 import { holderAfter, tokenNumbersOf } from './stores.ts';
 import { treeOf, type ZnodeLife } from './ensemble/tree.ts';
 
-const lockMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', ...leaseMachines];
+const lockMachines: readonly MachineId[] = [
+  'lock',
+  'kazooLock',
+  'homemadeLock',
+  'singleZnodeLock',
+  'lockClient',
+  ...leaseMachines,
+];
 
 type Holder = Track<string | null>;
 

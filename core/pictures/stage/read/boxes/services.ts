@@ -5,6 +5,7 @@ import type { Step } from '../../../../analysis/facts/steps.ts';
 import type { Tone } from '../../../timeline/timeline.ts';
 import type { StageJob, StagePart, Status } from '../../stage.ts';
 import { type Track, valueAt } from '../../track.ts';
+import type { StateOf } from '../../../../machines/catalogue.ts';
 import { counted } from '../../../../text/count.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import type { Feed } from '../../../../trace/feed.ts';
@@ -143,7 +144,7 @@ export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Trac
     down: ailing('down', 'fails every call', 'harm', 'done'),
     hanging: ailing('hung', 'answers nothing', 'doubtful'),
     halfDown: ailing('half-broken', 'fails every other call'),
-  };
+  } satisfies Partial<Record<StateOf<'flakyService'>, Status>>;
   const usual = { serviceMs: numberOf(input, 'serviceMs') ?? 0, failing: numberOf(input, 'failing') ?? 0 };
   let { serviceMs, failing } = usual;
   return trackOf(feed, steps, ({ atMs, event, to }): Status => {

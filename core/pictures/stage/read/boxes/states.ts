@@ -5,6 +5,7 @@ import { type StateMark, wordsFor } from '../../../words/state-words.ts';
 import { processesOf } from '../../processes.ts';
 import type { Status } from '../../stage.ts';
 import type { Track } from '../../track.ts';
+import type { MachineId } from '../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../trace/feed.ts';
 import { type Cast, type Member, spansOf } from '../cast.ts';
 import { derived, latest, trackOf } from '../open-tracks.ts';
@@ -20,7 +21,7 @@ export const toneByMark: Partial<Record<StateMark, Tone>> = {
   doubtful: 'doubtful',
 };
 
-export const leaseMachines: readonly string[] = ['lease', 'leaseAsWritten', 'leaseZnode', 'naiveConsensus'];
+export const leaseMachines: readonly MachineId[] = ['lease', 'leaseAsWritten', 'leaseZnode', 'naiveConsensus'];
 
 export const longestShort = 14;
 
@@ -28,7 +29,7 @@ export function believing(belief: string, short = belief): Omit<Status, 'tone'> 
   return { text: `believes: ${belief}`, short, belief };
 }
 
-/** The object goes without saying: `waits`, `gives it back`. */
+/** Shortens a state's words by leaving out their object, as in `waits` and `gives it back`. */
 const briefOf = memoizeByKey((word: string) =>
   word
     .replace(
@@ -43,7 +44,7 @@ const briefOf = memoizeByKey((word: string) =>
 export function stateOf({ words, actors }: Cast, { actor, to }: Step): Status {
   const { mark, word: own } = wordsFor(words, actor, to);
   // A holder that stops halfway is in the same state as one that has nothing to do.
-  const word = mark === 'idle' && leaseMachines.includes(actors[actor]?.machine.id ?? '') ? 'has no lease' : own;
+  const word = mark === 'idle' && leaseMachines.some((id) => id === actors[actor]?.machine.id) ? 'has no lease' : own;
   const brief = briefOf(word);
   const short = mark === 'idle' && brief.length > longestShort ? 'idle' : brief;
   return { text: word, tone: toneByMark[mark] ?? 'done', ...(short !== word && { short }) };

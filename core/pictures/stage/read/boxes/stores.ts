@@ -75,7 +75,9 @@ function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<StagePage> {
   const wordsAfter = cast.hindsight?.storedIn(member.address);
   const value = openTrack<StagePage>(feed, { ...empty, text: wordsAfter?.() ?? empty.text });
   const notes = new Map<unknown, string>();
-  const holders = membersOf(feed, cast).filter(({ machine }) => ['lockHolder', 'checkingHolder'].includes(machine));
+  const holders = membersOf(feed, cast).filter(
+    ({ machine }) => machine === 'lockHolder' || machine === 'checkingHolder',
+  );
   for (const { address, steps } of holders)
     steps.forEach(({ from, to, atMs }) => {
       if (to === 'calling.working' && from !== to)

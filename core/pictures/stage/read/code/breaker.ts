@@ -10,18 +10,18 @@ import { formatDuration } from '../../../../text/duration.ts';
 import { numberOf } from '../../../../trace/fields.ts';
 import { callText } from './calls.ts';
 import { addressOf, emits, inputOf } from '../actors.ts';
-import { blameAt, type ListingLine, type Lines, ownSteps, type Program, seconds, states, valuesIn } from './listing.ts';
+import { blameAt, type Lines, type ListingLine, ownSteps, type Program, seconds, states, valuesIn } from './listing.ts';
 import { isFailure } from './policies.ts';
 
-const passing = states('breaker', 'closed disabled observing');
-const halfOpen = ['breaker:halfOpen'];
-const refusing = states('breaker', 'open isolated');
+const passing = states('breaker', 'closed', 'disabled', 'observing');
+const halfOpen = states('breaker', 'halfOpen');
+const refusing = states('breaker', 'open', 'isolated');
 const onRefusal = { at: refusing, when: ({ from, to }: Step) => from === to };
 const onFailure = { at: passing, when: isFailure };
 const isCalling = (step: Step) => emits(step, 'call') || (step.from !== step.to && !isFailure(step));
 
 export function breakerCode(program: Program): Lines {
-  const { rules } = inputOf(program.own, 'breaker') as { rules: BreakerRules };
+  const { rules } = inputOf(program.own, 'breaker')!;
   const call: ListingLine = {
     text: callText(program, 'breaker').map((text) => `ok = ${text}`),
     at: passing,

@@ -29,7 +29,7 @@ const asks = (address: string) => (step: Step) =>
 const goesStraightTo = (address: string) => (step: Step) => isCall(step) && asks(address)(step);
 
 export function cacheCode(program: Program): Lines {
-  const input = inputOf(program.own, 'cache') as CacheInput;
+  const input = inputOf(program.own, 'cache')!;
   const store = pathFrom(program, input.store);
   const source = pathFrom(program, input.source);
   const parts: CacheParts = {
@@ -44,7 +44,7 @@ export function cacheCode(program: Program): Lines {
 }
 
 function fallbackCode({ input: { rules, store, source }, lookup, query, limit, overload, latch }: CacheParts): Lines {
-  const at = states('cache', 'quiet timing');
+  const at = states('cache', 'quiet', 'timing');
   const bypass = rules.bypass?.consulted === true && rules.bypass;
   return [
     ...decoratorsOf(rules).map((text) => ({ text, at, when: (step: Step) => isCall(step) && !emits(step, 'call') })),

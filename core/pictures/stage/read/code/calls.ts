@@ -5,17 +5,13 @@ import { type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
 import { flawNotes } from '../../flaw-notes.ts';
 import type { Instant } from '../../track.ts';
 import type { Actor } from '../../../../kernel/actor.ts';
-import type { CallTimeoutInput } from '../../../../machines/calls/call-timeout.ts';
 import type { Quota } from '../../../../machines/limit/limiter-quota.ts';
 import { wholePower } from '../../../../machines/reproducible-math.ts';
 import { type Backoff, isRandom } from '../../../../machines/retry/backoff.ts';
 import type { RetryBudgetInput } from '../../../../machines/retry/budget-layer.ts';
-import type { KazooRetryPolicy } from '../../../../machines/retry/kazoo-retry.ts';
 import type { RetryPolicy } from '../../../../machines/retry/policy.ts';
-import type { ArrivalsInput } from '../../../../machines/workload/arrivals.ts';
-import type { AskerInput } from '../../../../machines/workload/asker.ts';
 import type { CallerInput } from '../../../../machines/workload/caller.ts';
-import type { PollerInput } from '../../../../machines/workload/poller.ts';
+import type { ByMachine, MachineId } from '../../../../machines/catalogue.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import type { Typed } from '../../../../trace/record.ts';
@@ -24,8 +20,8 @@ import {
   blameAt,
   indented,
   isLimit,
-  type ListingLine,
   type Lines,
+  type ListingLine,
   ownSteps,
   type Program,
   seconds,
@@ -35,14 +31,14 @@ import {
 import { acquireText, lockOf, releaseText } from './locks.ts';
 
 export function callerCode(program: Program): Lines {
-  const input = inputOf(program.own, 'caller') as CallerInput;
+  const input = inputOf(program.own, 'caller')!;
   const loop = program.language === 'javascript' ? javascriptCallerLoop(input) : callerLoop(program, input);
-  const at = ['caller:waiting'];
+  const at = states('caller', 'waiting');
   const timer = input.repeats === true && { text: '# runs on a timer', js: '// runs on a timer' };
   if (input.gate === 'none') return [timer, { text: '# no limiter', js: '// no limiter' }, ...loop];
   if (input.gate === 'limiter') return [timer, { ...limiterLine(program), at }, ...loop];
   const lock = lockOf(program, 'caller');
-  const permits = numberOf(inputOf(program.own, 'lock'), 'permits');
+  const permits = inputOf(program.own, 'lock')?.permits;
   const shared = `  await zk.${permits === 1 ? "lock('/model')" : `semaphore('/model', ${permits})`};`;
   return [
     program.language === 'javascript' && { text: 'const permit =' },
@@ -52,21 +48,21 @@ export function callerCode(program: Program): Lines {
     {
       text: `finally: ${releaseText(program, lock)}`,
       js: '} finally { await permit.release(); }',
-      at: ['caller:leaving'],
+      at: states('caller', 'leaving'),
     },
   ];
 }
 
-const backingOff = states('caller', 'drawing backingOff');
+const backingOff = states('caller', 'drawing', 'backingOff');
 
 function callerLoop(program: Program, { retryMs, jitterCapMs, tries }: CallerInput): Lines {
   const wait = jitterCapMs === undefined ? seconds(retryMs) : `jitter(${seconds(retryMs)}, ${seconds(jitterCapMs)})`;
   return [
     {
       text: [`while ${program.nounOf('model')}.call() == REFUSED:`, 'while call() == REFUSED:'],
-      at: ['caller:calling'],
+      at: states('caller', 'calling'),
     },
-    tries !== undefined && { text: `  give_up_after(tries=${tries})`, at: ['caller:refused'] },
+    tries !== undefined && { text: `  give_up_after(tries=${tries})`, at: states('caller', 'refused') },
     { text: `  sleep(${wait})`, at: backingOff },
   ];
 }
@@ -78,9 +74,9 @@ function javascriptCallerLoop({ retryMs, jitterCapMs, tries }: CallerInput): Lin
   return [
     grows && { text: `let ms = ${retryMs};` },
     { text: tries === undefined ? 'while (true)' : 'for (let n = 1; ; n++)' },
-    { text: '  try { return await model.call(); }', at: ['caller:calling'] },
+    { text: '  try { return await model.call(); }', at: states('caller', 'calling') },
     { text: '  catch (refusal) {', topic },
-    tries !== undefined && { text: `    if (n === ${tries}) throw refusal;`, at: ['caller:refused'], topic },
+    tries !== undefined && { text: `    if (n === ${tries}) throw refusal;`, at: states('caller', 'refused'), topic },
     { text: `    await sleep(${wait});`, at: backingOff, topic },
     grows && { text: `    ms = Math.min(2 * ms, ${jitterCapMs});`, topic },
     { text: '  }', topic },
@@ -99,7 +95,7 @@ function limiterLine(program: Program): ListingLine {
 }
 
 function localSemaphoreLine(program: Program): ListingLine | undefined {
-  const permits = numberOf(inputOf(program.own, 'localSemaphore'), 'permits');
+  const permits = inputOf(program.own, 'localSemaphore')?.permits;
   if (permits === undefined) return undefined;
   return {
     text: [`semaphore.acquire()  # ${permits} per process`, 'semaphore.acquire()'],
@@ -122,7 +118,8 @@ function rateOf(quota: Quota): string {
 export function pathFrom({ own, actors }: Program, start: string): { layers: Actor[]; callee: string } {
   const layers: Actor[] = [];
   // Several programs may share a budget or a bulkhead.
-  const layerAt = (at: string) => (/^(retryBudget|bulkhead)$/.test(actors[at]?.machine.id ?? '') ? actors : own)[at];
+  const layerAt = (at: string) =>
+    (['retryBudget', 'bulkhead'].includes(actors[at]?.machine.id ?? '') ? actors : own)[at];
   let address = start;
   for (let actor = layerAt(address); actor && !layers.includes(actor); actor = layerAt(address)) {
     layers.push(actor);
@@ -140,18 +137,18 @@ const namedLayers: Readonly<Record<string, string>> = {
   adaptiveLimit: 'limiter',
   retry: 'retry',
   retryBudget: 'budget',
-};
+} satisfies ByMachine<string>;
 
 /** @returns the timeout among these layers, and what they ask of ZooKeeper, as kazoo spells it. */
 function requestOf(layers: readonly Actor[]): { op?: string; path?: string; timeoutMs?: number } {
-  const inputBelow = (id: string) => layers.find((layer) => layer.machine.id === id)?.input;
+  const inputBelow = (id: MachineId) => layers.find((layer) => layer.machine.id === id)?.input;
   const request = fieldOf(inputBelow('zookeeper-call'), 'request');
   const op = textOf(request, 'op')?.replace('getData', 'get').replace('getChildren', 'get_children');
   return { op, path: textOf(request, 'path'), timeoutMs: numberOf(inputBelow('callTimeout'), 'totalMs') };
 }
 
 /** @returns the wordings of the call that a machine makes, with the timeout of a layer below it. */
-export function callText(program: Program, machine: string, extra: readonly string[] = []): string[] {
+export function callText(program: Program, machine: MachineId, extra: readonly string[] = []): string[] {
   const { layers, callee } = pathFrom(program, addressOf(program.own, machine)!);
   const { op, timeoutMs } = requestOf(layers);
   const args = [...extra, ...(isLimit(timeoutMs) ? [`timeout=${seconds(timeoutMs)}`] : [])];
@@ -167,7 +164,7 @@ export function callText(program: Program, machine: string, extra: readonly stri
 }
 
 /** Whether a retry asks a budget, which then has a line of its own. */
-function hasBudget(program: Program, machine: string): boolean {
+function hasBudget(program: Program, machine: MachineId): boolean {
   const { layers } = pathFrom(program, addressOf(program.own, machine)!);
   return machine === 'retry' && layers[1]?.machine.id === 'retryBudget';
 }
@@ -177,14 +174,14 @@ function pays({ actors }: Program): boolean {
 }
 
 /** @returns the limit of a timeout that wraps this machine. */
-function outerTimeoutMs(program: Program, machine: string): number {
+function outerTimeoutMs(program: Program, machine: MachineId): number {
   const timeout = addressOf(program.own, 'callTimeout');
   const { layers } = pathFrom(program, timeout ?? '');
   const wraps = layers.some((layer) => layer.machine.id === machine);
   return (wraps ? numberOf(layers[0]!.input, 'totalMs') : undefined) ?? Infinity;
 }
 
-function loopLine(program: Program, machine: string, totalCalls: number): ListingLine {
+function loopLine(program: Program, machine: MachineId, totalCalls: number): ListingLine {
   const attemptIn = ({ effects }: Step) =>
     numberOf(
       effects.find(({ type }) => type === 'call'),
@@ -234,22 +231,22 @@ function givesUp({ from, effects }: Step): boolean {
   return from !== 'idle' && effects.some((effect) => effect.type === 'settled' && !isSuccess(effect));
 }
 
-const retryWaiting = states('retry', 'drawing waiting');
-const onGivingUp = { at: ['retry:idle'], when: givesUp };
+const retryWaiting = states('retry', 'drawing', 'waiting');
+const onGivingUp = { at: states('retry', 'idle'), when: givesUp };
 
 /** The loop of the exercise on payments. */
 function javascriptPaymentCode(program: Program): Lines {
-  const { totalCalls, tryTimeoutMs, backoff } = inputOf(program.own, 'retry') as RetryPolicy;
+  const { totalCalls, tryTimeoutMs, backoff } = inputOf(program.own, 'retry')!;
   const hasKey = sendsKeys(program);
   const key = hasKey && { text: 'const key = order.id;' };
   const asks = totalCalls > 1 && addressOf(program.own, 'askFirst') !== undefined;
   const attempt: Lines = [
     { text: `try { // times out after ${formatDuration(tryTimeoutMs ?? Infinity)}` },
-    asks && { text: '  if (n && await bank.wasCharged(order))', at: ['askFirst:asking'] },
+    asks && { text: '  if (n && await bank.wasCharged(order))', at: states('askFirst', 'asking') },
     asks && { text: "    return 'paid';" },
     {
       text: `  await bank.charge(order${hasKey ? ', { key }' : ''});`,
-      at: ['retry:trying'],
+      at: states('retry', 'trying'),
       ...(!hasKey && { flaw: () => blameAt(repeatedCharge(program), flawNotes.unsafeRetry) }),
     },
     { text: "  return 'paid';" },
@@ -262,13 +259,13 @@ function javascriptPaymentCode(program: Program): Lines {
     { text: '  } catch {' },
     { text: `    if (n < ${totalCalls - 1}) await sleep(${waitText(backoff, totalCalls, String)});`, at: retryWaiting },
     { text: '  }' },
-    { text: `return '${textOf(inputOf(program.own, 'fallback'), 'value') ?? 'failed'}';`, ...onGivingUp },
+    { text: `return '${inputOf(program.own, 'fallback')?.value ?? 'failed'}';`, ...onGivingUp },
   ];
 }
 
 export function retryCode(program: Program): Lines {
   if (program.language === 'javascript' && pays(program)) return javascriptPaymentCode(program);
-  const { totalCalls, backoff, tryTimeoutMs, deadlineMs, retryOn } = inputOf(program.own, 'retry') as RetryPolicy;
+  const { totalCalls, backoff, tryTimeoutMs, deadlineMs, retryOn } = inputOf(program.own, 'retry')!;
   const hasKey = pays(program) && sendsKeys(program);
   const totalMs = Math.min(deadlineMs ?? Infinity, outerTimeoutMs(program, 'retry'));
   const limits = [
@@ -282,7 +279,7 @@ export function retryCode(program: Program): Lines {
   const calls = callText(program, 'retry', hasKey ? ['key=order.id'] : []).map((call) =>
     below ? call.replace('.call(', '(') : call,
   );
-  const at = ['retry:trying'];
+  const at = states('retry', 'trying');
   if (totalCalls === 1) return [settings, { text: calls.map((call) => `return ${call}  # no retry`), at }];
   const isOverBudget = ({ event }: Step) => textOf(event['outcome'], 'error') === 'overBudget';
   return [
@@ -297,7 +294,7 @@ export function retryCode(program: Program): Lines {
     hasBudget(program, 'retry') && { text: '  if n > 0: budget.spend_or_raise(1)', ...onGivingUp, when: isOverBudget },
     addressOf(program.own, 'askFirst') !== undefined && {
       text: '  if n > 0 and is_paid(order): return',
-      at: ['askFirst:asking'],
+      at: states('askFirst', 'asking'),
     },
     {
       text: calls.map((call) => `  try: return ${call}`),
@@ -321,12 +318,12 @@ function earningLine(program: Program): ListingLine | false {
 /** A call under a lock, with all of its tries. */
 export function gateCode(program: Program): Lines {
   const lock = lockOf(program, 'gate');
-  const { totalCalls = 1 } = (inputOf(program.own, 'retry') ?? {}) as Partial<RetryPolicy>;
+  const { totalCalls = 1 } = inputOf(program.own, 'retry') ?? {};
   const tries = totalCalls > 1 ? [`tries=${isLimit(totalCalls) ? totalCalls : 'inf'}`] : [];
   return [
-    { text: acquireText(program, lock), at: ['gate:waiting'] },
-    { text: callText(program, 'retry', tries).map((call) => `try: ${call}`), at: ['gate:calling'] },
-    { text: `finally: ${releaseText(program, lock)}`, at: ['gate:leaving'] },
+    { text: acquireText(program, lock), at: states('gate', 'waiting') },
+    { text: callText(program, 'retry', tries).map((call) => `try: ${call}`), at: states('gate', 'calling') },
+    { text: `finally: ${releaseText(program, lock)}`, at: states('gate', 'leaving') },
   ];
 }
 
@@ -358,7 +355,7 @@ function repeatedCharge(program: Program): Instant | undefined {
 
 /** The loop inside `KazooRetry`, which shows where it checks its deadline. */
 export function kazooRetryCode(program: Program): Lines {
-  const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
+  const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry')!;
   const { start, wait } = kazooCall(program, 'kazooRetry');
   const retriesTimeouts = retryOn.includes('timeout');
   const lost = retryOn.includes('SessionExpired') ? '(ConnectionLoss, SessionExpired)' : 'ConnectionLoss';
@@ -368,22 +365,22 @@ export function kazooRetryCode(program: Program): Lines {
     start,
     {
       text: wait.map((call) => `  try: return ${call}`),
-      at: ['kazooRetry:trying'],
+      at: states('kazooRetry', 'trying'),
       flaw: missingTimeout(program, start),
     },
     // kazoo's own retry lets a timeout through to its caller.
     start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
     { text: `  except ${retriesTimeouts ? 'Exception' : lost}:` },
     isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break`, topic: 'backoff' },
-    { text: '    wait = backoff(n)', at: ['kazooRetry:drawing'], topic: 'backoff' },
+    { text: '    wait = backoff(n)', at: states('kazooRetry', 'drawing'), topic: 'backoff' },
     isLimit(deadlineMs) && { text: `    if past_deadline(${seconds(deadlineMs)}): break` },
-    { text: '    sleep(wait)', at: ['kazooRetry:sleeping'], topic: 'backoff' },
-    { text: onError, at: ['kazooRetry:idle'], when: givesUp },
+    { text: '    sleep(wait)', at: states('kazooRetry', 'sleeping'), topic: 'backoff' },
+    { text: onError, at: states('kazooRetry', 'idle'), when: givesUp },
   ];
 }
 
 /** kazoo's blocking calls take no timeout, so a call that has one is started on a line of its own. */
-function kazooCall(program: Program, machine: string): { start: ListingLine | false; wait: string[] } {
+function kazooCall(program: Program, machine: MachineId): { start: ListingLine | false; wait: string[] } {
   const { op, path, timeoutMs } = requestOf(pathFrom(program, addressOf(program.own, machine)!).layers);
   if (op === undefined) return { start: false, wait: callText(program, machine) };
   const wordings = (name: string) => [`zk.${name}("${path}")`, `zk.${name}(path)`];
@@ -394,7 +391,7 @@ function kazooCall(program: Program, machine: string): { start: ListingLine | fa
 
 /** Blames a blocking call that outlasts its retry's deadline. @param start the line that starts a call with a timeout. */
 function missingTimeout(program: Program, start: ListingLine | false): NonNullable<ListingLine['flaw']> {
-  const { deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
+  const { deadlineMs } = inputOf(program.own, 'kazooRetry')!;
   return () => (start ? undefined : blameAt(missedDeadline(program, deadlineMs), 'no timeout'));
 }
 
@@ -414,7 +411,7 @@ function missedDeadline(program: Program, deadlineMs: number): Instant | undefin
 }
 
 export function pollerCode(program: Program): Lines {
-  const { calls, workMs } = inputOf(program.own, 'poller') as PollerInput;
+  const { calls, workMs } = inputOf(program.own, 'poller')!;
   if (!isLimit(calls) && addressOf(program.own, 'kazooRetry')) return poolWorkerCode(program);
   const { start, wait } = addressOf(program.own, 'kazooRetry')
     ? { start: false as const, wait: ['retry(read)'] }
@@ -422,44 +419,44 @@ export function pollerCode(program: Program): Lines {
   return [
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
     start,
-    { text: wait.map((call) => `  try: ${call}`), at: ['poller:asking'] },
+    { text: wait.map((call) => `  try: ${call}`), at: states('poller', 'asking') },
     backOffLine(program),
-    { text: `  else: work(${seconds(workMs)})`, at: ['poller:working'] },
+    { text: `  else: work(${seconds(workMs)})`, at: states('poller', 'working') },
   ];
 }
 
 /** The loop inside `KazooRetry`, and under it the loop of a worker that calls it. */
 function poolWorkerCode(program: Program): Lines {
-  const { totalCalls, deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
+  const { totalCalls, deadlineMs } = inputOf(program.own, 'kazooRetry')!;
   const { start, wait } = kazooCall(program, 'kazooRetry');
   const flaw = missingTimeout(program, start);
   const givesUp = totalCalls === 1 ? 'raise  # no retries' : `if past_deadline(${seconds(deadlineMs)}): raise`;
   return [
     { text: 'def get_tasks():  # KazooRetry, sketched' },
     { text: '  while True:' },
-    ...indented([start, { text: wait.map((call) => `  try: return ${call}`), at: ['poller:asking'], flaw }]),
+    ...indented([start, { text: wait.map((call) => `  try: return ${call}`), at: states('poller', 'asking'), flaw }]),
     { text: '    except ConnectionLoss:' },
     { text: `      ${givesUp}` },
     { text: 'while True:  # each worker' },
-    { text: '  try: work(get_tasks())', at: ['poller:working'] },
+    { text: '  try: work(get_tasks())', at: states('poller', 'working') },
     backOffLine(program),
   ];
 }
 
 function backOffLine({ own }: Program): ListingLine {
-  const { backOffMs, jitters } = inputOf(own, 'poller') as PollerInput;
+  const { backOffMs, jitters } = inputOf(own, 'poller')!;
   const time = jitters ? `uniform(${seconds(0.5 * backOffMs)}, ${seconds(1.5 * backOffMs)})` : seconds(backOffMs);
-  return { text: `  except Exception: sleep(${time})`, at: states('poller', 'drawing backingOff') };
+  return { text: `  except Exception: sleep(${time})`, at: states('poller', 'drawing', 'backingOff') };
 }
 
 export function timeoutCode(program: Program): Lines {
-  const { connectTimeoutMs, readTimeoutMs } = inputOf(program.own, 'callTimeout') as CallTimeoutInput;
+  const { connectTimeoutMs, readTimeoutMs } = inputOf(program.own, 'callTimeout')!;
   const keys = ownSteps(program, 'callTimeout').some(({ event }) => event['key'] !== undefined) ? ['key'] : [];
   const fallsBack = addressOf(program.own, 'fallback') !== undefined;
   if (program.language === 'javascript' && pays(program))
     return [
       { text: 'const key = order.id;' },
-      { text: 'await bank.charge(order, { key });', at: states('callTimeout', 'connecting reading') },
+      { text: 'await bank.charge(order, { key });', at: states('callTimeout', 'connecting', 'reading') },
       { text: 'ship(order);' },
     ];
   return [
@@ -467,32 +464,39 @@ export function timeoutCode(program: Program): Lines {
     { text: 'try:' },
     isLimit(connectTimeoutMs) && {
       text: `  connect(timeout=${seconds(connectTimeoutMs)})`,
-      at: ['callTimeout:connecting'],
+      at: states('callTimeout', 'connecting'),
     },
     {
       text: callText(program, 'callTimeout', keys).map((call) => `  ${call}`),
-      at: states('callTimeout', 'connecting reading'),
+      at: states('callTimeout', 'connecting', 'reading'),
     },
-    { text: `except Error: ${fallsBack ? 'use_default()' : 'fail()'}`, at: ['callTimeout:idle'], when: givesUp },
+    {
+      text: `except Error: ${fallsBack ? 'use_default()' : 'fail()'}`,
+      at: states('callTimeout', 'idle'),
+      when: givesUp,
+    },
     pays(program) && keys.length > 0 && { text: 'else: ship()' },
   ];
 }
 
 export function askerCode(program: Program): Lines {
-  const { patienceMs, cancels } = inputOf(program.own, 'asker') as AskerInput;
+  const { patienceMs, cancels } = inputOf(program.own, 'asker')!;
   const timeout = isLimit(patienceMs) ? [`wait=${seconds(patienceMs)}`] : [];
   return [
-    { text: callText(program, 'asker', timeout).map((call) => `try: ${call}`), at: ['asker:waiting'] },
-    { text: `except Timeout: ${cancels ? 'cancel()' : 'leave()'}`, at: ['asker:gone'] },
-    { text: 'except Error: fail()', at: ['asker:failed'] },
+    { text: callText(program, 'asker', timeout).map((call) => `try: ${call}`), at: states('asker', 'waiting') },
+    { text: `except Timeout: ${cancels ? 'cancel()' : 'leave()'}`, at: states('asker', 'gone') },
+    { text: 'except Error: fail()', at: states('asker', 'failed') },
   ];
 }
 
 export function arrivalsCode(program: Program): Lines {
-  const { calls, gapMs, spread } = inputOf(program.own, 'arrivals') as ArrivalsInput;
+  const { calls, gapMs, spread } = inputOf(program.own, 'arrivals')!;
   return [
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
-    { text: `  sleep(${seconds(gapMs)})${spread ? '  # on average' : ''}`, at: states('arrivals', 'asking waiting') },
+    {
+      text: `  sleep(${seconds(gapMs)})${spread ? '  # on average' : ''}`,
+      at: states('arrivals', 'asking', 'waiting'),
+    },
     {
       text: callText(program, 'arrivals').map((call) => `  spawn(lambda: ${call})`.replace(/lambda: (\S+)\(\)/, '$1')),
     },

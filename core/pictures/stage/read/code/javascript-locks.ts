@@ -4,7 +4,6 @@ import { expiriesOf } from '../../../../analysis/facts/sessions.ts';
 import { stepsOf } from '../../../../analysis/facts/steps.ts';
 import { flawNotes } from '../../flaw-notes.ts';
 import type { Instant } from '../../track.ts';
-import type { HomemadeLockInput } from '../../../../machines/lock/homemade-lock.ts';
 import type { SingleZnodeLockInput } from '../../../../machines/lock/single-znode-lock.ts';
 import { textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
@@ -13,11 +12,11 @@ import { blameAt, type Lines, ownSteps, type Program, states } from './listing.t
 import { abandonedZnode, ownZnodes, trespass, watchedZnodes } from './lock-facts.ts';
 
 export function javascriptLockCode(program: Program): Lines {
-  const single = inputOf(program.own, 'singleZnodeLock') as SingleZnodeLockInput | undefined;
+  const single = inputOf(program.own, 'singleZnodeLock');
   return [
     ...(single ? raceLines(program, single) : queueLines(program)),
-    { text: 'await work();', at: states('errand', 'working hanging') },
-    { text: `await zk.delete(${single ? 'lock' : 'me'});`, at: ['errand:leaving'] },
+    { text: 'await work();', at: states('errand', 'working', 'hanging') },
+    { text: `await zk.delete(${single ? 'lock' : 'me'});`, at: states('errand', 'leaving') },
   ];
 }
 
@@ -28,8 +27,8 @@ function raceLines(program: Program, { znode, mode, pollMs }: SingleZnodeLockInp
       text: `const mode = '${mode}';`,
       ...(mode === 'persistent' && { flaw: () => blameAt(expiryAsHolder(program), flawNotes.persistentLock) }),
     },
-    { text: 'while (!await tryCreate(lock, mode))', at: ['errand:waiting'] },
-    { text: waitText('lock', pollMs), at: states('singleZnodeLock', 'trying.watching trying.waiting') },
+    { text: 'while (!await tryCreate(lock, mode))', at: states('errand', 'waiting') },
+    { text: waitText('lock', pollMs), at: states('singleZnodeLock', 'trying.watching', 'trying.waiting') },
   ];
 }
 
@@ -41,20 +40,20 @@ function expiryAsHolder(program: Program): Instant | undefined {
 }
 
 function queueLines(program: Program): Lines {
-  const { path, assumesTurn, pollMs } = inputOf(program.own, 'homemadeLock') as HomemadeLockInput;
+  const { path, assumesTurn, pollMs } = inputOf(program.own, 'homemadeLock')!;
   return [
     { text: "const mode = 'ephemeralSequential';" },
-    { text: 'const me = await zk.create(', at: ['errand:waiting'], values: ownZnodes(program) },
+    { text: 'const me = await zk.create(', at: states('errand', 'waiting'), values: ownZnodes(program) },
     { text: `  '${path}/lock-', '', { mode });` },
     { text: 'let prev;' },
     {
       text: `${assumesTurn ? 'if' : 'while'} (prev = await ahead(me))`,
-      at: ['homemadeLock:queued.looking'],
+      at: states('homemadeLock', 'queued.looking'),
       flaw: () => trespass(program),
     },
     {
       text: waitText('prev', pollMs),
-      at: states('homemadeLock', 'queued.watching queued.waiting withdrawing'),
+      at: states('homemadeLock', 'queued.watching', 'queued.waiting', 'withdrawing'),
       values: watchedZnodes(program),
     },
   ];
@@ -69,12 +68,13 @@ export function leavingCode(program: Program, lock: string): Lines {
   const { machine, input } = program.actors[lock]!;
   const path = textOf(input, 'path');
   const closes = Object.values(program.own).some(({ wires }) => wires?.['close']?.length);
-  const joining = machine.id === 'lock' ? 'joining' : 'trying.creating';
+  const id = machine.id as 'lock' | 'kazooLock';
+  const joining = id === 'lock' ? 'joining' : 'trying.creating';
   // All waiters run the same code, so it has the recovery that any of them needs.
   const losesReply = stepsOf(program.trace, 'lock').some(
     ({ from, event }) => from?.startsWith(joining) && event['error'] === 'ConnectionLoss',
   );
-  const at = [`${machine.id}:cleaning`, 'lockHolder:leaving'];
+  const at = [...states(id, 'cleaning'), ...states('lockHolder', 'leaving')];
   const retrying = [
     { text: 'while (true)' },
     { text: '  try { await zk.delete(me); break; }', at },
@@ -89,12 +89,12 @@ export function leavingCode(program: Program, lock: string): Lines {
   return [
     { text: "const mode = 'ephemeralSequential';" },
     losesReply && { text: 'const id = randomId();' },
-    { text: 'const me = await zk.create(', at: states(machine.id, joining) },
+    { text: 'const me = await zk.create(', at: states(id, joining) },
     { text: losesReply ? `  '${path}/' + id + '__lock__', '', { mode })` : `  '${path}/n-', '', { mode });` },
     losesReply && { text: '  .catch(() => findMine(id));' },
-    { text: 'if (await waitForTurn(me, patienceMs))', at: ['lockHolder:waiting'] },
-    { text: '  await work();', at: states('lockHolder', 'calling stopped') },
-    ...(machine.id === 'lock' ? retrying : once),
+    { text: 'if (await waitForTurn(me, patienceMs))', at: states('lockHolder', 'waiting') },
+    { text: '  await work();', at: states('lockHolder', 'calling', 'stopped') },
+    ...(id === 'lock' ? retrying : once),
     closes && { text: 'await zk.close();' },
   ];
 }

@@ -4,6 +4,7 @@ import { type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
 import type { Status } from '../../stage.ts';
 import type { Instant } from '../../track.ts';
 import type { Actors } from '../../../../kernel/actor.ts';
+import type { MachineId, QualifiedState, StateOf } from '../../../../machines/catalogue.ts';
 import type { Feed, Stream } from '../../../../trace/feed.ts';
 import type { Trace } from '../../../../trace/record.ts';
 import { addressOf } from '../actors.ts';
@@ -16,11 +17,11 @@ export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'settings' | 'lan
 
 /** The machines behind one box. */
 export interface Program extends Pick<Run, 'language'> {
-  /** Its own actors. */
+  /** The actors of this box. */
   own: Actors;
   /** All actors of the run. */
   actors: Actors;
-  /** For blame, and for wordings that depend on what happens. That of an open run has no records. */
+  /** Used to blame a line, and for wordings that depend on what happens. The trace of an open run has no records. */
   trace: Trace;
   /** What its code calls the actor at an address: `stock`, `model`. */
   nounOf: (address: string) => string;
@@ -34,7 +35,7 @@ export interface ListingLine {
   /** What a story's `fold` setting calls it. Readers see this name on the fold. */
   topic?: string;
   /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
-  at?: readonly string[];
+  at?: readonly QualifiedState[];
   /**
    * Narrows `at` to some steps. The line then stays current until the state changes or another line is chosen.
    * @param moves how many earlier steps of the machine had an effect or set a timer.
@@ -67,15 +68,15 @@ export interface Blame {
 export type Lines = readonly (ListingLine | false)[];
 
 /** @returns the steps of the program's first actor that runs this machine. */
-export function ownSteps({ own, trace }: Program, machine: string): readonly Step[] {
+export function ownSteps({ own, trace }: Program, machine: MachineId): readonly Step[] {
   const address = addressOf(own, machine);
   // A bare address, such as `store`, also names the machines of other participants.
   return address === undefined ? [] : stepsOf(trace, address).filter(({ actor }) => actor === address);
 }
 
-/** @param names separated by spaces. @returns them for `Line.at`. */
-export function states(machine: string, names: string): string[] {
-  return names.split(' ').map((name) => `${machine}:${name}`);
+/** @returns these states of a machine, in the form that `ListingLine.at` takes. */
+export function states<Id extends MachineId>(machine: Id, ...names: StateOf<Id>[]): QualifiedState[] {
+  return names.map((name) => `${machine}:${name}` as QualifiedState);
 }
 
 /** @returns the lines as the body of a block. */
@@ -87,7 +88,7 @@ export function indented(lines: Lines): Lines {
 /** @param read returns the text that a step sets, null if it clears the value, and undefined if it leaves it alone. */
 export function valuesIn(
   { own }: Program,
-  machine: string,
+  machine: MachineId,
   read: (step: Step) => string | null | undefined,
 ): LineValues {
   return (feed) =>

@@ -1,6 +1,6 @@
 import { stepsOf } from '../../../../analysis/facts/steps.ts';
 import { type Words, wordsFor } from '../../../words/state-words.ts';
-import { numberOf } from '../../../../trace/fields.ts';
+import type { ByMachine, MachineId, QualifiedState } from '../../../../machines/catalogue.ts';
 import { breakerCode } from './breaker.ts';
 import {
   arrivalsCode,
@@ -32,8 +32,8 @@ import {
   writerCode,
 } from './znodes.ts';
 
-/** By machine. The first that a program runs is its main one. */
-const listings: Readonly<Record<string, (program: Program) => Lines>> = {
+/** The order matters: a program's main machine is the first in this table that the program runs. */
+const listings: ByMachine<(program: Program) => Lines> = {
   errand: stepListCode,
   lockHolder: lockHolderCode,
   checkingHolder: checkingHolderCode,
@@ -73,7 +73,9 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
 
 /** @returns undefined if there is no code for these machines. */
 export function programCode(program: Program): ProgramCode | undefined {
-  const machines = Object.keys(listings).filter((machine) => addressOf(program.own, machine) !== undefined);
+  const machines = (Object.keys(listings) as MachineId[]).filter(
+    (machine) => addressOf(program.own, machine) !== undefined,
+  );
   if (machines.length === 0) return undefined;
   const main = machines.find((machine) => !isScaffolding(program, machine));
   if (main === undefined) return { main: machines[0]!, lines: [] };
@@ -85,10 +87,10 @@ export function programCode(program: Program): ProgramCode | undefined {
 }
 
 /** Whether a machine only serves to run a text, whose author wrote nothing that its code would stand for. */
-function isScaffolding({ own, trace }: Program, machine: string): boolean {
+function isScaffolding({ own, trace }: Program, machine: MachineId): boolean {
   if (trace.header.lesson !== 'text') return false;
-  if (machine === 'retry') return numberOf(inputOf(own, machine), 'totalCalls') === 1;
-  return ['asker', 'arrivals', 'lookup'].includes(machine);
+  if (machine === 'retry') return inputOf(own, machine)?.totalCalls === 1;
+  return machine === 'asker' || machine === 'arrivals' || machine === 'lookup';
 }
 
 const maxComments = 6;
@@ -99,11 +101,11 @@ export function describe({ own, trace }: Program, words: Words): ProgramCode {
   const address = addresses.find((candidate) => own[candidate]!.machine.id !== 'session') ?? addresses[0];
   if (address === undefined) return { main: '', lines: [] };
   const main = own[address]!.machine.id;
-  const statesByWord = new Map<string, string[]>();
+  const statesByWord = new Map<string, QualifiedState[]>();
   const visited = stepsOf(trace, address).flatMap(({ actor, to }) => (actor === address ? [to] : []));
   for (const state of new Set(visited.length > 0 ? visited : Object.keys(words[address] ?? {}))) {
     const { word } = wordsFor(words, address, state);
-    statesByWord.set(word, [...(statesByWord.get(word) ?? []), `${main}:${state.split(' + ')[0]}`]);
+    statesByWord.set(word, [...(statesByWord.get(word) ?? []), `${main}:${state.split(' + ')[0]}` as QualifiedState]);
   }
   const lines = [...statesByWord].map(([word, at]): ListingLine => ({ text: `# ${word}`, at }));
   if (lines.length <= maxComments) return { main, lines };

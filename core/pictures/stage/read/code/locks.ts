@@ -2,24 +2,21 @@
 
 import { stepsOf } from '../../../../analysis/facts/steps.ts';
 import { flawNotes } from '../../flaw-notes.ts';
-import type { CheckingHolderInput } from '../../../../machines/agreement/checking-holder.ts';
 import { clientTermMs } from '../../../../machines/agreement/lease-table.ts';
 import { type LeaseInput, renewalIntervalMs } from '../../../../machines/agreement/lease.ts';
 import type { LockClientInput } from '../../../../machines/lock-service/lock-client.ts';
-import type { ElectionInput } from '../../../../machines/lock/election.ts';
 import type { LockHolderInput } from '../../../../machines/lock/holder.ts';
 import type { HomemadeLockInput } from '../../../../machines/lock/homemade-lock.ts';
-import type { OrdersInput } from '../../../../machines/lock/orders.ts';
-import type { ScheduledJobInput } from '../../../../machines/lock/scheduled-job.ts';
-import type { ListedStep, StepListInput } from '../../../../machines/lock/step-list.ts';
+import type { ListedStep } from '../../../../machines/lock/step-list.ts';
+import type { MachineId, StateOf } from '../../../../machines/catalogue.ts';
 import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
 import { hasImpatientWaiter, javascriptLockCode, leavingCode } from './javascript-locks.ts';
 import { addressOf, inputOf } from '../actors.ts';
 import {
   identifier,
   indented,
-  type ListingLine,
   type Lines,
+  type ListingLine,
   ownSteps,
   type Program,
   seconds,
@@ -54,7 +51,7 @@ function isNeverRenewed(input: unknown): boolean {
 }
 
 /** @returns the address of the lock that a machine asks. */
-export function lockOf({ own }: Program, machine: string): string {
+export function lockOf({ own }: Program, machine: MachineId): string {
   return own[addressOf(own, machine)!]!.wires?.['acquire']?.[0] ?? 'lock';
 }
 
@@ -79,7 +76,7 @@ function isFenced({ actors }: Program, resource: string): boolean {
 }
 
 export function lockHolderCode(program: Program): Lines {
-  const input = inputOf(program.own, 'lockHolder') as LockHolderInput;
+  const input = inputOf(program.own, 'lockHolder')!;
   const { resource, writes = 1, rounds = 1, holdWithinMs } = input;
   const lock = lockOf(program, 'lockHolder');
   if (program.language === 'javascript' && hasImpatientWaiter(program)) return leavingCode(program, lock);
@@ -91,13 +88,13 @@ export function lockHolderCode(program: Program): Lines {
   const release = {
     text: `${condition}${serviceLock ? 'lock.release()' : releaseText(program, lock)}`,
     js: 'await lock.release();',
-    at: ['lockHolder:leaving'],
+    at: states('lockHolder', 'leaving'),
   };
   const round: Lines = [
     {
       text: serviceLock ?? acquireText(program, lock, hasToken ? 'token = ' : ''),
       js: "const lock = await zk.lock('/report');",
-      at: ['lockHolder:waiting'],
+      at: states('lockHolder', 'waiting'),
       ...(hasToken && { values: tokens(program, lock) }),
     },
     ...setupLines(program, input),
@@ -134,13 +131,13 @@ function singleWrite(program: Program, { resource, holdWithinMs }: LockHolderInp
     {
       text: nouns.map((noun) => `${noun} = build(${limit})`),
       js: 'const text = await work();',
-      at: states('lockHolder', 'calling.working calling.hanging'),
+      at: states('lockHolder', 'calling.working', 'calling.hanging'),
       ...(holdWithinMs === undefined && { flaw: () => endlessWork(program) }),
     },
     {
       text: nouns.map((noun) => saveText(program, resource, noun, hasToken)),
       js: hasToken ? 'await report.write(text, lock.token)' : 'await report.write(text);',
-      at: ['lockHolder:calling.writing'],
+      at: states('lockHolder', 'calling.writing'),
       flaw: () => unfencedWrite(program, [resource]),
     },
     program.language === 'javascript' && hasToken && { text: '  .catch(console.log); // refused' },
@@ -154,7 +151,7 @@ function writingLoop(program: Program, { resource, writes, holdWithinMs }: LockH
     {
       text: hasToken || isGuarded(program, resource) ? `  if not ${save}: break` : `  ${save}`,
       js: `  await report.write(await work()${hasToken ? ', lock.token' : ''});`,
-      at: ['lockHolder:calling'],
+      at: states('lockHolder', 'calling'),
       flaw: () => (holdWithinMs === undefined ? endlessWork(program) : undefined) ?? unfencedWrite(program, [resource]),
     },
   ];
@@ -179,17 +176,20 @@ export function hasSeveralServices(actors: Program['actors']): boolean {
 
 /** Spells out what `acquire` does when it times out, for a run in which that goes wrong. */
 function givingUpCode(program: Program, lock: string, resource: string): Lines {
-  const { id } = program.actors[lock]!.machine;
+  const id = program.actors[lock]!.machine.id as 'lock' | 'kazooLock';
   const triesOnce = id === 'kazooLock';
   return [
-    { text: acquireText(program, lock, 'if ').map((text) => text.replace(/\)/, '):')), at: ['lockHolder:waiting'] },
+    {
+      text: acquireText(program, lock, 'if ').map((text) => text.replace(/\)/, '):')),
+      at: states('lockHolder', 'waiting'),
+    },
     {
       text: '  work(); release()',
-      at: states('lockHolder', 'calling stopped leaving'),
+      at: states('lockHolder', 'calling', 'stopped', 'leaving'),
       flaw: () => unfencedWrite(program, [resource]),
     },
     { text: 'else:  # leave the line' },
-    { text: '  try: delete(my_znode)', at: [`${id}:cleaning`] },
+    { text: '  try: delete(my_znode)', at: states(id, 'cleaning') },
     {
       text: `  except ConnectionLoss: ${triesOnce ? 'pass' : 'retry'}`,
       ...(triesOnce && { flaw: () => abandonedZnode(program, lock) }),
@@ -198,19 +198,19 @@ function givingUpCode(program: Program, lock: string, resource: string): Lines {
 }
 
 export function checkingHolderCode(program: Program): Lines {
-  const { resource, writes } = inputOf(program.own, 'checkingHolder') as CheckingHolderInput;
+  const { resource, writes } = inputOf(program.own, 'checkingHolder')!;
   const lock = lockOf(program, 'checkingHolder');
   return [
-    { text: acquireText(program, lock), at: ['checkingHolder:waiting'] },
-    { text: countdownText(inputOf(program.own, 'lease') as LeaseInput) },
+    { text: acquireText(program, lock), at: states('checkingHolder', 'waiting') },
+    { text: countdownText(inputOf(program.own, 'lease')!) },
     { text: `for _ in range(${writes}):` },
-    { text: '  report = build()', at: ['checkingHolder:calling.working'] },
+    { text: '  report = build()', at: states('checkingHolder', 'calling.working') },
     {
       text: '  if lease.valid(): save(report)',
-      at: states('checkingHolder', 'calling.checking calling.sending calling.writing'),
+      at: states('checkingHolder', 'calling.checking', 'calling.sending', 'calling.writing'),
       flaw: () => unfencedWrite(program, [resource]),
     },
-    { text: releaseText(program, lock), at: ['checkingHolder:leaving'] },
+    { text: releaseText(program, lock), at: states('checkingHolder', 'leaving') },
   ];
 }
 
@@ -225,8 +225,8 @@ function stopLine(
   program: Program,
   { stopsOn, holdWithinMs, yields, resource, writes = 1 }: LockHolderInput,
 ): ListingLine | false {
-  const lease = inputOf(program.own, 'lease') as LeaseInput | undefined;
-  const at = ['lockHolder:stopped'];
+  const lease = inputOf(program.own, 'lease');
+  const at = states('lockHolder', 'stopped');
   // With a single piece of work, the time limit is shown on the line that it interrupts.
   const limitMs = writes > 1 ? holdWithinMs : undefined;
   if (lease && stopsOn !== 'nothing' && limitMs === undefined) {
@@ -246,14 +246,14 @@ function stopLine(
 
 /** A line for each step of the list, and one for each lock that it still has at the end. */
 export function stepListCode(program: Program): Lines {
-  const input = inputOf(program.own, 'errand') as StepListInput;
+  const input = inputOf(program.own, 'errand')!;
   if (input.language === 'javascript') return javascriptLockCode(program);
   const { rounds = 1, stopsOn = 'nothing' } = input;
   const steps = withReleases(input.steps);
   const lines = steps.flatMap((_, index) => stepLines(program, steps, index));
   const stop = stopsOn !== 'nothing' && {
     text: `stop_when(${stopsOn === 'doubt' ? 'IN_DOUBT' : 'LOST'})`,
-    at: ['errand:stopped'],
+    at: states('errand', 'stopped'),
   };
   const last = lines.at(-1);
   if (!last || rounds === 1) return [stop, ...lines];
@@ -265,7 +265,7 @@ const writesOfStep = (step: ListedStep | undefined): number => (step?.does === '
 
 function stepLines(program: Program, steps: readonly ListedStep[], index: number): Lines {
   const step = steps[index]!;
-  const homemade = inputOf(program.own, 'homemadeLock') as HomemadeLockInput | undefined;
+  const homemade = inputOf(program.own, 'homemadeLock');
   const hasToken = !homemade && steps.some((other) => other.does === 'write' && isFenced(program, other.to));
   /** Work between a read and a write shares the write's line. */
   const isUpdate = (at: number) =>
@@ -274,9 +274,9 @@ function stepLines(program: Program, steps: readonly ListedStep[], index: number
   const isLoop = (at: number) => steps[at]?.does === 'work' && writesOfStep(steps[at + 1]) > 1;
   const isHere = (at: number) =>
     at === index || (at === index - 1 && isUpdate(at)) || (at === index + 1 && isLoop(index));
-  const line = (text: ListingLine['text'], names: string): ListingLine => ({
+  const line = (text: ListingLine['text'], ...names: StateOf<'errand'>[]): ListingLine => ({
     text,
-    at: states('errand', names),
+    at: states('errand', ...names),
     when: (own, moves, recorded) => {
       const position = numberOf(recorded, 'step');
       return position === undefined
@@ -294,8 +294,8 @@ function stepLines(program: Program, steps: readonly ListedStep[], index: number
       return [line(homemade ? 'delete(me)' : releaseText(program, step.lock), 'leaving')];
     case 'work': {
       const work = `work(${seconds(step.ms)})`;
-      if (!isLoop(index)) return [!isUpdate(index) && line(work, 'working hanging')];
-      return [{ text: `for _ in range(${writesOfStep(steps[index + 1])}):` }, line(`  ${work}`, 'working hanging')];
+      if (!isLoop(index)) return [!isUpdate(index) && line(work, 'working', 'hanging')];
+      return [{ text: `for _ in range(${writesOfStep(steps[index + 1])}):` }, line(`  ${work}`, 'working', 'hanging')];
     }
     case 'read': {
       const read = line([`n = ${program.nounOf(step.to)}.read()`, 'n = read()'], 'reading');
@@ -309,7 +309,7 @@ function stepLines(program: Program, steps: readonly ListedStep[], index: number
       });
       // With a homemade lock, the rightful holder's write may be the late one.
       const flaw = !homemade && { flaw: () => unfencedWrite(program, [step.to]) };
-      return [{ ...line(wordings, 'working writing hanging'), ...flaw }];
+      return [{ ...line(wordings, 'working', 'writing', 'hanging'), ...flaw }];
     }
   }
 }
@@ -355,32 +355,32 @@ function homemadeLines(
     { ...create, values: ownZnodes(program) },
     {
       text: `${looksOnce ? 'if' : 'while'} ${polls ? 'before(me)' : look}:`,
-      at: ['homemadeLock:queued.looking'],
+      at: states('homemadeLock', 'queued.looking'),
       ...(!polls && { values: watchedZnodes(program) }),
       ...(looksOnce && { flaw: () => trespass(program) }),
     },
     {
       text: givesUp ? [`  ${wait}  # or give up`, `  ${wait}  # or quit`] : `  ${wait}`,
-      at: states('homemadeLock', 'queued.watching queued.waiting withdrawing'),
+      at: states('homemadeLock', 'queued.watching', 'queued.waiting', 'withdrawing'),
     },
   ];
 }
 
 export function electionCode(program: Program): Lines {
-  const input = inputOf(program.own, 'election') as ElectionInput;
+  const input = inputOf(program.own, 'election')!;
   const { whenInDoubt, termMs, requeues } = input;
-  const orders = inputOf(program.own, 'orders') as OrdersInput | undefined;
+  const orders = inputOf(program.own, 'orders');
   const term = termMs === undefined ? '' : `at_most=${seconds(termMs)}`;
-  const standing = states('election', 'standing withdrawing');
-  const resign = { text: requeues ? 'resign()  # and stand again' : 'resign()', at: ['election:leaving'] };
+  const standing = states('election', 'standing', 'withdrawing');
+  const resign = { text: requeues ? 'resign()  # and stand again' : 'resign()', at: states('election', 'leaving') };
   if (!orders)
     return [
       { text: 'wait_to_lead()', at: standing },
       whenInDoubt !== 'goesOn' && {
         text: `${whenInDoubt === 'pauses' ? 'pause' : 'stop'}_when(IN_DOUBT)`,
-        at: ['election:doubtful'],
+        at: states('election', 'doubtful'),
       },
-      { text: `lead(${term})`, at: ['election:leading'] },
+      { text: `lead(${term})`, at: states('election', 'leading') },
       resign,
     ];
   const token = orders.to.some((to) => isFenced(program, to)) ? 'token' : '';
@@ -396,15 +396,15 @@ export function electionCode(program: Program): Lines {
   const flaw = () => unfencedWrite(program, orders.to, flawNotes.unfencedLeader);
   return [
     { text: `def on_lead(${token}):`, at: standing, ...(token && { values: tokens(program, lock) }) },
-    orders.announces && { text: `  tell_everyone(${token})`, at: ['orders:announcing'] },
+    orders.announces && { text: `  tell_everyone(${token})`, at: states('orders', 'announcing') },
     {
       text: reasons ? `  while not ${reasons}:` : '  while True:',
-      at: states('election', 'leading doubtful'),
+      at: states('election', 'leading', 'doubtful'),
       ...(!reasons && { flaw }),
     },
     {
       text: `    send_update(${token}); sleep(${seconds(orders.everyMs)})`,
-      at: ['orders:ordering'],
+      at: states('orders', 'ordering'),
       // If the loop does check, its answer can be out of date by the time of the send.
       ...(reasons && { flaw }),
     },
@@ -413,36 +413,36 @@ export function electionCode(program: Program): Lines {
 }
 
 export function scheduledJobCode(program: Program): Lines {
-  const { gate, note, keyPrefix, lingerMs = 0 } = inputOf(program.own, 'scheduledJob') as ScheduledJobInput;
+  const { gate, note, keyPrefix, lingerMs = 0 } = inputOf(program.own, 'scheduledJob')!;
   const gates = {
     waits: "const lock = await zk.lock('/billing');",
     tries: "const lock = await tryLock('/billing');",
     leads: 'if (!isLeader) return;',
   };
-  const noting: ListingLine = { text: 'await zk.create(note);', at: ['scheduledJob:noting'] };
+  const noting: ListingLine = { text: 'await zk.create(note);', at: states('scheduledJob', 'noting') };
   const job: Lines = [
     note?.when === 'before' && noting,
     { text: 'for (const c of customers)' },
     {
       text: `  await bill(c${keyPrefix === undefined ? '' : ', { key: today + c }'});`,
-      at: ['scheduledJob:working'],
+      at: states('scheduledJob', 'working'),
       flaw: () => (keyPrefix === undefined ? repeatedItem(program) : undefined),
     },
     note?.when === 'after' && noting,
   ];
-  const lingering = ['scheduledJob:lingering'];
+  const lingering = states('scheduledJob', 'lingering');
   const release = gate === 'leads' ? 'return;' : 'await lock.release();';
   const running: Lines = [...job, lingerMs > 0 && { text: `await sleep(${lingerMs});`, at: lingering }];
   // A request about the note can fail, and the machine then releases the lock all the same.
   const unlessNoted: Lines = [
     { text: "const note = '/billed-' + today;" },
     { text: 'try {' },
-    { text: '  if (await zk.exists(note)) return;', at: ['scheduledJob:checking'] },
+    { text: '  if (await zk.exists(note)) return;', at: states('scheduledJob', 'checking') },
     ...indented(running),
     { text: `} finally { ${release} }`, at: lingering },
   ];
   return [
-    { text: gates[gate], at: ['scheduledJob:waiting'] },
+    { text: gates[gate], at: states('scheduledJob', 'waiting') },
     gate === 'tries' && { text: 'if (!lock) return;' },
     ...(note ? unlessNoted : [...running, { text: release, at: lingering }]),
   ];

@@ -9,7 +9,7 @@ import { instantOf, type Track } from '../../track.ts';
 import { excerpt } from '../../../../text/excerpt.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { Trace } from '../../../../trace/record.ts';
-import type { Lines, Program } from './listing.ts';
+import { type Lines, type Program, states } from './listing.ts';
 
 type CardCode = Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'>;
 
@@ -24,8 +24,8 @@ function targetOf(requests: readonly OwnRequest[]): string {
 /** For a crowd. */
 export function relayCode({ trace }: Program): Lines {
   return [
-    { text: targetOf([...ownRequestsOf(trace).values()]), at: ['relay:calling'] },
-    { text: 'waiting in your code', at: ['relay:running'] },
+    { text: targetOf([...ownRequestsOf(trace).values()]), at: states('relay', 'calling') },
+    { text: 'waiting in your code', at: states('relay', 'running') },
   ];
 }
 

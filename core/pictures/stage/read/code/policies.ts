@@ -4,8 +4,8 @@ import { isSuccess } from '../../../../analysis/facts/calls.ts';
 import { shipmentsIn } from '../../../../analysis/facts/charges.ts';
 import { faultIntervals } from '../../../../analysis/facts/faults.ts';
 import { type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
-import type { ChargeInput } from '../../../../machines/idempotency/charge.ts';
-import { numberOf, textOf } from '../../../../trace/fields.ts';
+import type { MachineId, QualifiedState } from '../../../../machines/catalogue.ts';
+import { textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import { callText } from './calls.ts';
 import { addressOf, emits, inputOf } from '../actors.ts';
@@ -16,25 +16,25 @@ export const isFailure = ({ event }: Step) => event.type === 'settled' && !isSuc
 export function idempotencyCode(program: Program): Lines {
   const body = addressOf(program.own, 'idempotency') === undefined ? checkingLines(program) : claimingLines(program);
   const key = program.language === 'javascript' && { text: 'const key = order.id;' };
-  const lockMs = numberOf(inputOf(program.own, 'keyLock'), 'leaseMs');
+  const lockMs = inputOf(program.own, 'keyLock')?.leaseMs;
   if (lockMs === undefined) return [key, ...body];
   return [
     key,
     {
       text: `with lock(key, ttl=${seconds(lockMs)}):`,
       js: `await withLock(key, ${lockMs}, async () => {`,
-      at: states('keyLock', 'asking waiting'),
+      at: states('keyLock', 'asking', 'waiting'),
     },
     ...indented(body),
-    { text: '# unlocked', js: '});', at: ['keyLock:releasing'] },
+    { text: '# unlocked', js: '});', at: states('keyLock', 'releasing') },
   ];
 }
 
 const consults = (op: string) => (step: Step) => step.effects.some(({ request }) => textOf(request, 'op') === op);
 
 /** The work that must be done only once. */
-function workLines(program: Program, machine: string, at: readonly string[]): Lines {
-  const bank = inputOf(program.actors, 'charge') as ChargeInput | undefined;
+function workLines(program: Program, machine: MachineId, at: readonly QualifiedState[]): Lines {
+  const bank = inputOf(program.actors, 'charge');
   const hasKey = machine === 'idempotency' && bank?.knowsKeys === true;
   const shipsByKey = addressOf(program.own, 'shipping') !== undefined;
   return [
@@ -87,8 +87,8 @@ function checkingLines(program: Program): Lines {
 }
 
 function claimingLines(program: Program): Lines {
-  const leaseMs = numberOf(inputOf(program.own, 'idempotency'), 'leaseMs')!;
-  const at = states('idempotency', 'recorded unrecorded');
+  const leaseMs = inputOf(program.own, 'idempotency')?.leaseMs!;
+  const at = states('idempotency', 'recorded', 'unrecorded');
   return [
     {
       text: 'if not store.claim(key): return',

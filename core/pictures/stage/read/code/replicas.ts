@@ -2,18 +2,18 @@
 
 import { replicatedWritesOf } from '../../../../analysis/facts/replicated-writes.ts';
 import type { Step } from '../../../../analysis/facts/steps.ts';
-import type { StampedReplicaInput } from '../../../../machines/clock/stamped-replica.ts';
+import type { InputOf } from '../../../../machines/catalogue.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { nameOf } from '../../../../text/names.ts';
-import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
+import { fieldOf, textOf } from '../../../../trace/fields.ts';
 import { addressesOf, emits, inputOf } from '../actors.ts';
-import { type Blame, blameAt, type Lines, type Program } from './listing.ts';
+import { type Blame, blameAt, type Lines, type Program, states } from './listing.ts';
 
 const isSave = ({ event }: Step): boolean => event.type === 'save';
 
 export function stampedReplicaCode(program: Program): Lines {
-  const { clock } = inputOf(program.own, 'stamped-replica') as StampedReplicaInput;
-  const at = ['stamped-replica:open'];
+  const { clock } = inputOf(program.own, 'stamped-replica')!;
+  const at = states('stamped-replica', 'open');
   const stamps = {
     wall: `stamp = now()${accuracyComment(program)}`,
     hybrid: '  stamp = now(), 0',
@@ -46,9 +46,11 @@ function hasTie({ trace }: Program): boolean {
 
 /** @returns a comment with how far apart the clocks are, if somebody keeps them close. */
 function accuracyComment({ actors }: Program): string {
-  const inputs = addressesOf(actors, 'stamped-replica').map((address) => actors[address]!.input);
-  if (!inputs.some((input) => fieldOf(input, 'isSynced'))) return '';
-  const skewMs = Math.max(...inputs.map((input) => Math.abs(numberOf(input, 'offsetMs')!)));
+  const inputs = addressesOf(actors, 'stamped-replica').map(
+    (address) => actors[address]!.input as InputOf<'stamped-replica'>,
+  );
+  if (!inputs.some((input) => input.isSynced)) return '';
+  const skewMs = Math.max(...inputs.map((input) => Math.abs(input.offsetMs)));
   return `  # within ${formatDuration(skewMs)}`;
 }
 
@@ -66,7 +68,7 @@ function lostCorrection({ trace }: Program, note: string): Blame | undefined {
 }
 
 export function versionedReplicaCode({ actors, nounOf }: Program): Lines {
-  const at = ['versioned-replica:open'];
+  const at = states('versioned-replica', 'open');
   const inputs = addressesOf(actors, 'versioned-replica').map((address) => actors[address]!.input);
   const primary = nounOf(
     textOf(

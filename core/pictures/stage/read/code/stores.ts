@@ -1,37 +1,35 @@
 /** The code of programs that change what a store holds. */
 
 import { sentMs, type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
-import type { AppenderInput } from '../../../../machines/report/appender.ts';
-import type { OrderInput } from '../../../../machines/stock/order.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { stampText } from '../../../../text/stamp.ts';
-import { fieldOf, numberOf, textOf } from '../../../../trace/fields.ts';
+import { fieldOf, numberOf } from '../../../../trace/fields.ts';
 import type { Trace } from '../../../../trace/record.ts';
 import { addressOf, emits, inputOf } from '../actors.ts';
-import { type Blame, blameAt, isLimit, type Lines, type Program, seconds, valuesIn } from './listing.ts';
+import { type Blame, blameAt, isLimit, type Lines, type Program, seconds, states, valuesIn } from './listing.ts';
 
 export function appenderCode({ own }: Program): Lines {
-  const { locks, locksOnlySave = false } = inputOf(own, 'appender') as AppenderInput;
+  const { locks, locksOnlySave = false } = inputOf(own, 'appender')!;
   return [
-    locks && !locksOnlySave && { text: 'lock.acquire()', at: ['appender:waiting'] },
-    { text: 'copy = report.read()', at: ['appender:reading'] },
-    { text: 'copy.append(my_line)', at: ['appender:editing'] },
-    locksOnlySave && { text: 'lock.acquire()', at: ['appender:waiting'] },
-    { text: 'report.save(copy)', at: ['appender:saving'] },
-    locks && { text: 'lock.release()', at: ['appender:leaving'] },
+    locks && !locksOnlySave && { text: 'lock.acquire()', at: states('appender', 'waiting') },
+    { text: 'copy = report.read()', at: states('appender', 'reading') },
+    { text: 'copy.append(my_line)', at: states('appender', 'editing') },
+    locksOnlySave && { text: 'lock.acquire()', at: states('appender', 'waiting') },
+    { text: 'report.save(copy)', at: states('appender', 'saving') },
+    locks && { text: 'lock.release()', at: states('appender', 'leaving') },
   ];
 }
 
 export function orderCode(program: Program): Lines {
-  const { stock, timeoutMs, retries, undoesInDoubt } = inputOf(program.own, 'order') as OrderInput;
+  const { stock, timeoutMs, retries, undoesInDoubt } = inputOf(program.own, 'order')!;
   const name = program.nounOf(stock);
   const undo = retries ? `retry(${name}.undo, order)` : `${name}.undo(order)`;
-  const at = ['order:undoing'];
+  const at = states('order', 'undoing');
   return [
-    { text: `try: ${name}.take(order, timeout=${seconds(timeoutMs)})`, at: ['order:taking'] },
+    { text: `try: ${name}.take(order, timeout=${seconds(timeoutMs)})`, at: states('order', 'taking') },
     { text: 'except Timeout:' },
     { text: undoesInDoubt ? `  return ${undo}` : '  return', at, when: ({ from }) => from === 'taking' },
-    { text: 'try: charge(card)', at: ['order:paying'] },
+    { text: 'try: charge(card)', at: states('order', 'paying') },
     { text: 'except Declined:  # a definite no' },
     { text: `  ${undo}`, at },
   ];
@@ -61,14 +59,14 @@ const logicalClocks: Readonly<Record<string, ClockCode>> = {
 };
 
 export function clockCode(program: Program): Lines {
-  const clock = textOf(inputOf(program.actors, 'stamped-store'), 'clock') ?? 'wall';
+  const clock = inputOf(program.actors, 'stamped-store')?.clock ?? 'wall';
   const {
     definitions = [],
     onRead,
     stamp,
   } = logicalClocks[clock] ?? { stamp: `stamp = now()${accuracyComment(program)}` };
-  const maxOffsetMs = numberOf(fieldOf(inputOf(program.own, 'clock'), 'rules'), 'maxOffsetMs');
-  const at = ['clock:running'];
+  const maxOffsetMs = inputOf(program.own, 'clock')?.rules?.maxOffsetMs;
+  const at = states('clock', 'running');
   const stamps = valuesIn(program, 'clock', (step) =>
     emits(step, 'post') ? stampText(clock, step.effects[0]!['stamp']) : undefined,
   );
@@ -123,7 +121,7 @@ function stampedTooEarly({ own, actors, trace }: Program): Blame | undefined {
 }
 
 export function editorCode(program: Program): Lines {
-  const at = ['editor:editing'];
+  const at = states('editor', 'editing');
   const versions = valuesIn(program, 'editor', ({ event }) => numberOf(event, 'version')?.toString());
   // All editors run the same code, so it has the way out that any of them takes.
   const hasConflict = stepsOf(program.trace).some(({ event }) => event.type === 'conflict');
@@ -135,6 +133,6 @@ export function editorCode(program: Program): Lines {
       when: (step) => emits(step, 'post'),
       values: versions,
     },
-    hasConflict && { text: '  if refused: look_again()', at: ['editor:looking'] },
+    hasConflict && { text: '  if refused: look_again()', at: states('editor', 'looking') },
   ];
 }

@@ -8,14 +8,9 @@ import { oncePerTrace, type Step, stepsOf, stepsWith } from '../../../../analysi
 import { znodeChanges } from '../../../../analysis/facts/znodes.ts';
 import { flawNotes } from '../../flaw-notes.ts';
 import type { Instant } from '../../track.ts';
-import type { ListerInput } from '../../../../machines/registry/lister.ts';
-import type { LookupInput } from '../../../../machines/registry/lookup.ts';
 import type { RegistrarInput } from '../../../../machines/registry/registrar.ts';
-import type { SessionInput } from '../../../../machines/session/events.ts';
-import type { TaskSeekerInput } from '../../../../machines/tasks/task-seeker.ts';
-import type { FollowerInput } from '../../../../machines/znode/follower.ts';
 import type { ReaderInput } from '../../../../machines/znode/reader.ts';
-import type { WriterInput } from '../../../../machines/znode/writer.ts';
+import type { MachineId } from '../../../../machines/catalogue.ts';
 import { numberOf, textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { Typed } from '../../../../trace/record.ts';
@@ -26,9 +21,9 @@ import {
   blameAt,
   identifier,
   indented,
-  type ListingLine,
   type Lines,
   type LineValues,
+  type ListingLine,
   ownSteps,
   type Program,
   seconds,
@@ -42,20 +37,24 @@ import {
  * connection drops. A request made on expiry waits for the new session.
  */
 export function followerCode(program: Program): Lines {
-  const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower') as FollowerInput;
+  const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower')!;
   const setsWatch = !isPersistent && pollMs === undefined;
   const flaw = (note: string) => () =>
     pollMs === undefined ? blameAt(missedChange(program, path, inNewSession === 'watches'), note) : undefined;
   const watch = isPersistent ? `zk.addWatch('${path}', 'persistent', refresh)` : `zk.exists('${path}', refresh)`;
-  const watching = ['follower:watching'];
+  const watching = states('follower', 'watching');
   return [
     { text: 'async function refresh() {' },
     { text: '  try {' },
-    { text: '    const { data } = await zk.getData(', at: ['follower:reading'] },
+    { text: '    const { data } = await zk.getData(', at: states('follower', 'reading') },
     { text: `      '${path}'${setsWatch ? ', refresh); // watch' : ');'}` },
-    { text: '    show(String(data));', at: ['follower:following'], values: knownValues(program, 'follower', path) },
+    {
+      text: '    show(String(data));',
+      at: states('follower', 'following'),
+      values: knownValues(program, 'follower', path),
+    },
     pollMs !== undefined && { text: `    setTimeout(refresh, ${pollMs});` },
-    { text: '  } catch { setTimeout(refresh, 1000); }', at: ['follower:waiting'] },
+    { text: '  } catch { setTimeout(refresh, 1000); }', at: states('follower', 'waiting') },
     { text: '}' },
     isPersistent === true && {
       text: `await zk.addWatch('${path}',`,
@@ -86,7 +85,7 @@ function outdating({ trace }: Program, path: string): (step: Step) => Instant | 
 }
 
 /** A value that is out of date is false only if the program acts on it before it reads again. A finished run shows that in advance. */
-function knownValues(program: Program, machine: string, path: string): LineValues {
+function knownValues(program: Program, machine: MachineId, path: string): LineValues {
   const acts = (step: Step) => emits(step, 'uses') || emits(step, 'acts');
   return (feed, cast) => {
     const readsAndActs = ownSteps(program, machine).filter((step) => knowledgeIn(step) ?? acts(step));
@@ -134,7 +133,7 @@ function missedChange(program: Program, path: string, watchesAgain: boolean): In
 }
 
 export function writerCode(program: Program): Lines {
-  const { path, value, tells: listener, tellAfterMs } = inputOf(program.own, 'writer') as WriterInput;
+  const { path, value, tells: listener, tellAfterMs } = inputOf(program.own, 'writer')!;
   const tells = Object.values(program.own).some(({ machine, wires }) => machine.id === 'writer' && !wires?.['post']);
   const told = program.nounOf(listener);
   // Every write names a version, which is worth showing in a run where that gets one refused.
@@ -143,62 +142,62 @@ export function writerCode(program: Program): Lines {
     {
       text: [`zk.create("${path}", "${value}")`, `zk.create("${path}", first)`, 'zk.create(path, first)'],
       js: `await zk.create('${path}', '${value}');`,
-      at: ['writer:creating'],
+      at: states('writer', 'creating'),
     },
     {
       text: 'for value in changes():',
       js: 'for await (const value of changes)',
-      at: states('writer', tells ? 'resting' : 'resting telling'),
+      at: tells ? states('writer', 'resting') : states('writer', 'resting', 'telling'),
     },
     {
       text: isRefused
         ? '  if not set_if_unchanged(value): continue'
         : [`  zk.set("${path}", value)`, '  zk.set(path, value)'],
       js: '  await zk.setData(path, value);',
-      at: ['writer:writing'],
+      at: states('writer', 'writing'),
       values: valuesIn(program, 'writer', ({ event }) =>
         event.type === 'change' ? textOf(event, 'value') : undefined,
       ),
     },
     tells && {
       text: `  tell(${told}${tellAfterMs > 0 ? `, after=${seconds(tellAfterMs)}` : ''})`,
-      at: ['writer:telling'],
+      at: states('writer', 'telling'),
     },
   ];
 }
 
 /** Pseudocode. Real clients return the version beside the value, and throw if a write is refused. */
 export function readerCode(program: Program): Lines {
-  const { path, care, waitMs, mark } = inputOf(program.own, 'reader') as ReaderInput;
+  const { path, care, waitMs, mark } = inputOf(program.own, 'reader')!;
   const name = identifier(path);
   const waitsElsewhere = care === 'waits' || care === 'readsUntilTold';
   const blame = (wasStale: boolean, note: string) => () => blameAt(outdatedAct(program, path, wasStale), note);
   const reading = [`${name} = read("${path}")`, `${name} = read(path)`];
   const read: ListingLine = {
     text: reading,
-    at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
+    at: waitsElsewhere ? states('reader', 'reading') : states('reader', 'reading', 'waiting'),
     // Its own mark would make what it has read look stale.
     ...(care !== 'marks' && { values: knownValues(program, 'reader', path) }),
     flaw: blame(true, flawNotes.staleRead),
   };
-  const sleep = { text: `sleep(${seconds(waitMs)})`, at: ['reader:waiting'] };
-  const pack = { text: `pack(${name})`, at: ['reader:working'] };
+  const sleep = { text: `sleep(${seconds(waitMs)})`, at: states('reader', 'waiting') };
+  const pack = { text: `pack(${name})`, at: states('reader', 'working') };
   const loop = (...body: Lines): Lines => [{ text: 'while True:' }, ...indented(body)];
   const preparations: Record<ReaderInput['care'], Lines> = {
     none: [read, pack],
     waits: [sleep, read, pack],
-    syncs: [{ text: [`sync("${path}")`, 'sync(path)'], at: states('reader', 'syncing refused') }, read, pack],
+    syncs: [{ text: [`sync("${path}")`, 'sync(path)'], at: states('reader', 'syncing', 'refused') }, read, pack],
     readsUntilTold: [...loop(read, { text: `if ${name}.version >= told: break` }, sleep), pack],
     marks: loop(
       read,
       pack,
-      { text: `if write("${path}", "${mark}",`, at: ['reader:marking'] },
+      { text: `if write("${path}", "${mark}",`, at: states('reader', 'marking') },
       { text: `  if_version=${name}.version): break` },
     ),
   };
   return [
     ...preparations[care],
-    { text: `ship(${name})`, at: ['reader:acted'], flaw: blame(false, 'assumes no change') },
+    { text: `ship(${name})`, at: states('reader', 'acted'), flaw: blame(false, 'assumes no change') },
   ];
 }
 
@@ -212,8 +211,8 @@ function outdatedAct(program: Program, path: string, wasStale: boolean): Instant
   return outdated && outdated.seq < act.seq && outdated.seq < read.seq === wasStale ? act : undefined;
 }
 
-const handling = states('registrar', 'registering.deleting registering.looking registering.waiting');
-const making = states('registrar', 'registering.making registering.makingList');
+const handling = states('registrar', 'registering.deleting', 'registering.looking', 'registering.waiting');
+const making = states('registrar', 'registering.making', 'registering.makingList');
 
 const replacing = {
   python: 'replace()',
@@ -256,7 +255,7 @@ function javascriptRegistrarCode(program: Program, input: RegistrarInput): Lines
     registersAgain(input) && { text: "zk.on('expired', register);" },
     {
       text: 'await register(); // then serve',
-      at: states('registrar', 'away registered'),
+      at: states('registrar', 'away', 'registered'),
       ...(!registersAgain(input) && { flaw: () => blameAt(losesOwnZnode(program), flawNotes.registersOnce) }),
     },
   ];
@@ -264,10 +263,10 @@ function javascriptRegistrarCode(program: Program, input: RegistrarInput): Lines
 
 /** In Python, a run in which the znode already exists shows how the code handles that. Any other shows how it connects. */
 export function registrarCode(program: Program): Lines {
-  const input = inputOf(program.own, 'registrar') as RegistrarInput;
+  const input = inputOf(program.own, 'registrar')!;
   if (program.language === 'javascript') return javascriptRegistrarCode(program, input);
   const { path, strategy, restores } = input;
-  const { timeoutMs, behaviour } = inputOf(program.own, 'session') as SessionInput;
+  const { timeoutMs, behaviour } = inputOf(program.own, 'session')!;
   const handler = existsHandlers[strategy]?.python;
   const repeats = registersAgain(input);
   const withdraws = stepsOf(program.trace, 'registrar').some(({ event }) => event.type === 'withdraw');
@@ -287,11 +286,11 @@ export function registrarCode(program: Program): Lines {
     },
     {
       text: repeats ? 'on_every_session(register)' : 'register()',
-      at: ['registrar:away'],
+      at: states('registrar', 'away'),
       ...(!repeats && { flaw: () => blameAt(losesOwnZnode(program), flawNotes.registersOnce) }),
     },
-    { text: restores ? 'serve(on_deleted=register)' : 'serve()', at: ['registrar:registered'] },
-    withdraws && { text: 'delete_if_mine(path)', at: ['registrar:withdrawing'] },
+    { text: restores ? 'serve(on_deleted=register)' : 'serve()', at: states('registrar', 'registered') },
+    withdraws && { text: 'delete_if_mine(path)', at: states('registrar', 'withdrawing') },
   ];
 }
 
@@ -319,30 +318,33 @@ function losesOwnZnode(program: Program): Instant | undefined {
 
 /** In kazoo. `e2e/snippets/zookeeper/busy_client.py` runs all three forms. */
 export function listerCode({ own }: Program): Lines {
-  const { sleepMs, waitMs } = inputOf(own, 'lister') as ListerInput;
+  const { sleepMs, waitMs } = inputOf(own, 'lister')!;
   return [
-    { text: 'while True:', at: ['lister:idle'] },
+    { text: 'while True:', at: states('lister', 'idle') },
     {
       text: '  reply = zk.get_children_async(path)',
-      at: waitMs === 0 ? ['lister:asking'] : [],
+      at: waitMs === 0 ? states('lister', 'asking') : [],
     },
-    waitMs !== 0 && { text: `  reply.wait(${waitMs ? `timeout=${seconds(waitMs)}` : ''})`, at: ['lister:asking'] },
-    { text: `  sleep(${seconds(sleepMs)})`, at: ['lister:sleeping'] },
+    waitMs !== 0 && {
+      text: `  reply.wait(${waitMs ? `timeout=${seconds(waitMs)}` : ''})`,
+      at: states('lister', 'asking'),
+    },
+    { text: `  sleep(${seconds(sleepMs)})`, at: states('lister', 'sleeping') },
   ];
 }
 
 export function lookupCode({ own, language }: Program): Lines {
-  const { path } = inputOf(own, 'lookup') as LookupInput;
+  const { path } = inputOf(own, 'lookup')!;
   return [
-    { text: 'while True:', js: 'while (true) {', at: ['lookup:away'] },
-    { text: [`  look_up("${path}")`, '  look_up(path)'], js: '  await lookUp(path);', at: ['lookup:looking'] },
-    { text: '  wait_for_change()', js: '  await nextChange(path);', at: states('lookup', 'found missing') },
+    { text: 'while True:', js: 'while (true) {', at: states('lookup', 'away') },
+    { text: [`  look_up("${path}")`, '  look_up(path)'], js: '  await lookUp(path);', at: states('lookup', 'looking') },
+    { text: '  wait_for_change()', js: '  await nextChange(path);', at: states('lookup', 'found', 'missing') },
     language === 'javascript' && { text: '}' },
   ];
 }
 
 export function taskSeekerCode(program: Program): Lines {
-  const { whenIdle, sleepMs, jitters, skipsClaimed } = inputOf(program.own, 'taskSeeker') as TaskSeekerInput;
+  const { whenIdle, sleepMs, jitters, skipsClaimed } = inputOf(program.own, 'taskSeeker')!;
   const idling = {
     sleeps: jitters ? `sleep(uniform(0, ${seconds(2 * sleepMs)}))` : `sleep(${seconds(sleepMs)})`,
     watches: 'wait_for_change()',
@@ -358,21 +360,21 @@ export function taskSeekerCode(program: Program): Lines {
     { text: 'while True:' },
     {
       text: `  tasks = ${triesAll ? 'all' : 'unclaimed'}_tasks()`,
-      at: states('taskSeeker', 'seeking.listing seeking.checking'),
+      at: states('taskSeeker', 'seeking.listing', 'seeking.checking'),
       ...(triesAll && blamed('even the taken ones')),
     },
     {
       text: '  task = try_to_claim_each(tasks)',
-      at: ['taskSeeker:seeking.claiming'],
+      at: states('taskSeeker', 'seeking.claiming'),
     },
     {
       text: `  if task: ${whenIdle === 'linesUp' ? 'leave_line(); ' : ''}work(task)`,
-      at: states('taskSeeker', 'seeking.leavingLine working'),
+      at: states('taskSeeker', 'seeking.leavingLine', 'working'),
     },
-    whenIdle === 'linesUp' && { text: '  elif is_first(): wait_for_change()', at: ['taskSeeker:watching'] },
+    whenIdle === 'linesUp' && { text: '  elif is_first(): wait_for_change()', at: states('taskSeeker', 'watching') },
     {
       text: `  else: ${idling[whenIdle]}`,
-      at: states('taskSeeker', 'sleeping watching queueing'),
+      at: states('taskSeeker', 'sleeping', 'watching', 'queueing'),
       ...(idlingFlaw !== undefined && blamed(idlingFlaw)),
     },
   ];

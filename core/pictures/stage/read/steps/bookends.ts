@@ -4,6 +4,7 @@ import { deathOf } from '../../../../analysis/facts/faults.ts';
 import { effectsIn, isComplete, stepsOf } from '../../../../analysis/facts/steps.ts';
 import { wordsFor } from '../../../words/state-words.ts';
 import type { StageBox, StageWire } from '../../stage.ts';
+import type { MachineId } from '../../../../machines/catalogue.ts';
 import { counted, formatCount } from '../../../../text/count.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { formatList } from '../../../../text/sentence.ts';
@@ -18,8 +19,8 @@ import { quoted, storedAt } from './telling.ts';
 
 const sharePermits = 'share the permits of a semaphore';
 
-/** By machine: what those who run it are there for. The first that fits is said. */
-const purposes: readonly (readonly [machines: readonly string[], purpose: string, guard?: string])[] = [
+/** What the participants that run these machines are there for. The opening sentence uses the first row that fits. */
+const purposes: readonly (readonly [machines: readonly MachineId[], purpose: string, guard?: string])[] = [
   [['election'], 'elect a leader'],
   [['semaphore'], sharePermits],
   [['taskSeeker', 'taskWorker'], 'share a list of tasks'],
@@ -32,7 +33,7 @@ const purposes: readonly (readonly [machines: readonly string[], purpose: string
 ];
 
 /** The machines of services that answer calls. */
-const callees = ['model', 'charge', 'flakyService', 'workerQueue'];
+const callees: readonly MachineId[] = ['model', 'charge', 'flakyService', 'workerQueue'];
 
 export function firstSentence(cast: StageCast, wires: readonly StageWire[]): string {
   const { boxes, run } = cast;
@@ -40,7 +41,7 @@ export function firstSentence(cast: StageCast, wires: readonly StageWire[]): str
   const areMany = (some: readonly StageBox[]) => some.length > 1 || some[0]?.kind === 'crowd';
   const inTier = (tier: StageBox['tier']) => boxes.filter((box) => box.tier === tier && box.members.length > 0);
   const [above, code, below] = [inTier('above'), inTier('code'), inTier('below')];
-  const running = (...ids: readonly string[]) =>
+  const running = (...ids: readonly MachineId[]) =>
     boxes.filter((box) => ids.some((id) => cast.addressesOf(id).some((address) => cast.boxOf(address) === box)));
   const limit = limitOf(cast, running('model', 'workerQueue')[0]);
   if (run.trace.header.ownCode?.onDemand) return `${list([...above, ...below])} waits for requests.${limit}`;
@@ -113,8 +114,8 @@ function valueEnding(cast: StageCast): string | undefined {
 }
 
 function storeEnding(cast: StageCast): string | undefined {
-  const [store] = ['stamped-store', 'versioned-store', 'stamped-replica', 'versioned-replica'].flatMap((machine) =>
-    cast.addressesOf(machine),
+  const [store] = (['stamped-store', 'versioned-store', 'stamped-replica', 'versioned-replica'] as const).flatMap(
+    (machine) => cast.addressesOf(machine),
   );
   const kept = store === undefined ? undefined : effectsIn(stepsOf(cast.run.trace, store), 'kept').at(-1)?.effect;
   if (!kept) return undefined;
@@ -123,7 +124,9 @@ function storeEnding(cast: StageCast): string | undefined {
 }
 
 function replicaEnding(cast: StageCast): string | undefined {
-  const replicas = ['quorumReplica', 'sagaReplica', 'registerReplica'].flatMap((machine) => cast.addressesOf(machine));
+  const replicas = (['quorumReplica', 'sagaReplica', 'registerReplica'] as const).flatMap((machine) =>
+    cast.addressesOf(machine),
+  );
   const values = replicas.flatMap((replica) => storedAt(cast, replica, cast.run.trace.records.at(-1)!) ?? []);
   return values.length > 0 ? `the replicas have ${formatList(values.map(quoted))}` : undefined;
 }

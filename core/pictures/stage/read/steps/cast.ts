@@ -3,6 +3,7 @@ import { ownedBy } from '../actors.ts';
 import { memoizeByKey } from '../../../../collections/memoize-by-key.ts';
 import type { StageBox } from '../../stage.ts';
 import { isServer } from '../../../../simulator/scenario/faults.ts';
+import type { MachineId } from '../../../../machines/catalogue.ts';
 import type { Naming } from '../../../../text/names.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import { type BankWords, bankWordsOf } from '../boxes/panels/bank.ts';
@@ -23,11 +24,11 @@ export interface StageCast {
   /** Whether a znode is the parent of numbered ones. */
   isLine: (path: string) => boolean;
   /** The id of the machine at an address. */
-  machineAt: (address: string) => string | undefined;
+  machineAt: (address: string) => MachineId | undefined;
   /** The addresses at which a machine runs. */
-  addressesOf: (machine: string) => readonly string[];
+  addressesOf: (machine: MachineId) => readonly string[];
   /** The boxes in which a machine runs. */
-  boxesWith: (machine: string) => ReadonlySet<StageBox | undefined>;
+  boxesWith: (machine: MachineId) => ReadonlySet<StageBox | undefined>;
   bankWords: BankWords;
   hasPermits: (address: string) => boolean;
   /** What a process has while it is the holder. */
@@ -53,9 +54,9 @@ export function stageCast(run: Run, boxes: readonly StageBox[]): StageCast {
     const box = boxOf(address);
     return box && box.kind !== 'crowd' ? nameOfBox(run, box) : run.whoIs(participantOf(address));
   });
-  const machineAt = memoizeByKey((address: string) => run.actors[address]?.machine.id);
+  const machineAt = memoizeByKey((address: string) => run.actors[address]?.machine.id as MachineId | undefined);
   const byMachine = groupBy(Object.keys(run.actors), machineAt);
-  const addressesOf = (machine: string) => byMachine.get(machine) ?? [];
+  const addressesOf = (machine: MachineId) => byMachine.get(machine) ?? [];
   // A name such as `etcd` stays in lower case at the start of a sentence.
   const lowerCase = new Set(boxes.filter((box) => (box.fullName ?? box.name) === box.id).map(({ id }) => id));
   const capitalize = (text: string) => (lowerCase.has(/^[\w-]*/.exec(text)![0]) ? text : run.capitalize(text));
@@ -68,7 +69,7 @@ export function stageCast(run: Run, boxes: readonly StageBox[]): StageCast {
     isLine: (path) => lines.has(path),
     machineAt,
     addressesOf,
-    boxesWith: memoizeByKey((machine: string) => new Set(addressesOf(machine).map(boxOf))),
+    boxesWith: memoizeByKey((machine: MachineId) => new Set(addressesOf(machine).map(boxOf))),
     bankWords: bankWordsOf(run.actors),
     hasPermits: memoizeByKey((address: string) => usesSemaphore(run, participantOf(address))),
     heldBy: memoizeByKey((address: string) => heldBy(run, participantOf(address))),
@@ -83,7 +84,7 @@ export function isInSemaphoreCrowd({ boxOf, hasPermits }: StageCast, address: st
 function heldBy(run: Run, who: string): ReturnType<StageCast['heldBy']> {
   if (usesSemaphore(run, who)) return 'a permit';
   const own = Object.values(ownedBy([who], run.actors));
-  return own.some(({ machine }) => leaseMachines.includes(machine.id)) ? 'the lease' : 'the lock';
+  return own.some(({ machine }) => leaseMachines.includes(machine.id as MachineId)) ? 'the lease' : 'the lock';
 }
 
 /** `The stock` → `the stock`. */

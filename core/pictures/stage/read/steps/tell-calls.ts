@@ -6,6 +6,7 @@ import { endsMidReply, ownRequestsOf } from '../../../../analysis/facts/requests
 import { type Step, stepsOn, topStateOf } from '../../../../analysis/facts/steps.ts';
 import { firstRegionOf, spaced, wordsFor } from '../../../words/state-words.ts';
 import { valueAt } from '../../track.ts';
+import type { MachineId } from '../../../../machines/catalogue.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { excerpt } from '../../../../text/excerpt.ts';
 import { isHandshake, numberOf, textOf } from '../../../../trace/fields.ts';
@@ -323,7 +324,7 @@ function topOf(state: string): string {
 
 /** A hedged call has a second attempt too, and so has one that is only passed on. */
 function isRetry({ boxesWith, boxOf }: StageCast, { from, body }: Transfer): boolean {
-  const retriesAt = (machine: string) => boxesWith(machine).has(boxOf(from));
+  const retriesAt = (machine: MachineId) => boxesWith(machine).has(boxOf(from));
   return (numberOf(body, 'attempt') ?? 1) > 1 && (retriesAt('retry') || retriesAt('kazooRetry'));
 }
 

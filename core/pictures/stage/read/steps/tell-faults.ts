@@ -6,7 +6,7 @@ import { faultWords } from '../../../timeline/world-events.ts';
 import { isServer } from '../../../../simulator/scenario/faults.ts';
 import { formatDuration } from '../../../../text/duration.ts';
 import { formatList } from '../../../../text/sentence.ts';
-import { fieldOf, numberOf } from '../../../../trace/fields.ts';
+import { numberOf } from '../../../../trace/fields.ts';
 import { inputOf } from '../actors.ts';
 import type { RecordOf } from '../../../../trace/record.ts';
 import type { StageCast } from './cast.ts';
@@ -105,8 +105,7 @@ export function tellCue(cast: StageCast, { first }: Episode): Telling | undefine
   if (serviceMs !== undefined)
     return always(`a call to ${name} now takes ${formatDuration(serviceMs)}`, 'changes speed');
   if (event.type === 'hang' && from !== to) return always(`${name}’s work hangs, but the process lives on`, 'hangs');
-  const isStall =
-    numberOf(event, 'servers') === 0 && fieldOf(inputOf(cast.run.actors, 'flakyService'), 'instances') !== undefined;
+  const isStall = numberOf(event, 'servers') === 0 && inputOf(cast.run.actors, 'flakyService')?.instances !== undefined;
   if (isStall) return always(`one of ${name}’s servers stalls`, 'stalls');
   if (event.type === 'hung') return always(`${name} hangs: calls get no answer`, 'hangs');
   const does = Object.hasOwn(cues, event.type) ? cues[event.type] : undefined;

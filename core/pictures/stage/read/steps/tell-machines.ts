@@ -1,7 +1,9 @@
-/** What a process does by itself, on a timer or a cue. */
+/** Tells what a process does by itself, when a timer fires or its scenario tells it to. */
 import { errorIn, isSuccess } from '../../../../analysis/facts/calls.ts';
 import { stepsWith } from '../../../../analysis/facts/steps.ts';
-import { operationOf, textOf } from '../../../../trace/fields.ts';
+import { describeCommit, describeElection } from '../../../../machines/agreement/replicated-log-wording.ts';
+import { describeItem } from '../../../../machines/lock/scheduled-job-wording.ts';
+import { numberOf, operationOf, textOf } from '../../../../trace/fields.ts';
 import { machineOf } from '../../../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
 import type { Episode } from './episodes.ts';
@@ -38,6 +40,7 @@ export function effectTeller(cast: StageCast): Teller {
 
 function tellEffect(cast: StageCast, episode: Episode): Telling | undefined {
   const { first } = episode;
+  const transfers = episode.received ? [episode.received] : [];
   if (first.kind === 'step' && first.event.type.startsWith('xstate.after.holdDeadline.')) {
     const text = `${cast.name(first.actor)}’s work has taken too long, and its timeout ends it.`;
     return telling(first.actor, text, 'times out', { rank: 'change' });
@@ -46,32 +49,27 @@ function tellEffect(cast: StageCast, episode: Episode): Telling | undefined {
   if (settled && machineOf(settled.step.actor) === 'quorum' && !isSuccess(settled.effect)) {
     const { actor } = settled.step;
     const does = `hears “${errorIn(settled.effect) === 'unknown' ? 'unknown' : 'failed'}”`;
-    const transfers = episode.received ? [episode.received] : [];
     return telling(actor, `${cast.name(actor)} has too few OKs, and ${does}.`, does, { rank: 'change', transfers });
   }
   const did = effectIn(episode, 'did');
   if (did) {
     const { actor } = did.step;
-    const key = typeof did.effect['key'] === 'string' ? `, with the key ${did.effect['key']}` : '';
-    const text = `${cast.name(actor)} bills customer ${String(did.effect['item'])}${key}.`;
-    return telling(actor, text, 'bills a customer', { rank: 'routine', detail: '' });
+    const { text, deed } = describeItem(cast.name(actor), {
+      item: numberOf(did.effect, 'item'),
+      key: textOf(did.effect, 'key'),
+    });
+    return telling(actor, text, deed, { rank: 'routine', detail: '' });
   }
   const elected = effectIn(episode, 'elected')?.step.actor;
   if (elected !== undefined) {
-    const transfers = episode.received ? [episode.received] : [];
-    return telling(elected, `${cast.name(elected)} has a majority of the votes, and leads.`, 'is elected', {
-      rank: 'change',
-      transfers,
-    });
+    const { text, deed } = describeElection(cast.name(elected));
+    return telling(elected, text, deed, { rank: 'change', transfers });
   }
   const commit = effectIn(episode, 'committed');
   if (commit && textOf(commit.effect, 'id')) {
     const { actor } = commit.step;
-    const text = `${cast.name(actor)} learns that entry ${String(commit.effect['index'])} of the log is committed.`;
-    return telling(actor, text, 'commits an entry', {
-      detail: '',
-      transfers: episode.received ? [episode.received] : [],
-    });
+    const { text, deed } = describeCommit(cast.name(actor), { index: numberOf(commit.effect, 'index') });
+    return telling(actor, text, deed, { detail: '', transfers });
   }
   const ended = episode.received ? undefined : effectIn(episode, 'ended');
   const holder = textOf(ended?.effect, 'holder');

@@ -44,7 +44,7 @@ const answers: Readonly<Record<string, string>> = {
 const routine = new Set(['renewed', 'busy', 'acked', 'append']);
 
 export function postTeller(cast: StageCast): Teller {
-  const stores = ['resource', 'guardedStore', 'programmedStore', 'report'].flatMap((machine) =>
+  const stores = (['resource', 'guardedStore', 'programmedStore', 'report'] as const).flatMap((machine) =>
     cast.addressesOf(machine),
   );
   const judged = new Map(

@@ -3,6 +3,7 @@ import { actsOf } from '../../../../analysis/facts/programs.ts';
 import type { Step } from '../../../../analysis/facts/steps.ts';
 import { type StateWords, wordsFor } from '../../../words/state-words.ts';
 import { type Instant, valueAt } from '../../track.ts';
+import type { MachineId } from '../../../../machines/catalogue.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { Typed } from '../../../../trace/record.ts';
 import type { StageCast } from './cast.ts';
@@ -75,7 +76,7 @@ export function effectIn({ steps }: Episode, type: string): { step: Step; effect
 }
 
 /** These machines have tellers of their own. */
-const toldApart = new Set<string | undefined>(['session', 'program']);
+const toldApart = new Set<MachineId | undefined>(['session', 'program']);
 
 /** @returns the states that a participant's own code enters, if they read differently from those that it leaves. */
 export function newStates({ run, machineAt }: StageCast, { steps }: Episode, who: string): StateWords[] {

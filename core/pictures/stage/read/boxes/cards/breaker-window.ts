@@ -1,6 +1,6 @@
 import { isSuccess, turnsAway } from '../../../../../analysis/facts/calls.ts';
 import type { StageWindow } from '../../../stage.ts';
-import type { BreakerRules } from '../../../../../machines/breaker/rules.ts';
+import type { InputOf } from '../../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import type { Cast, Member } from '../../cast.ts';
 import { addressOf } from '../../actors.ts';
@@ -11,7 +11,7 @@ export function windowOf(feed: Feed, { actors }: Cast, { input, steps }: Member)
   const {
     window,
     trips: [trip],
-  } = (input as { rules: BreakerRules }).rules;
+  } = (input as InputOf<'breaker'>).rules;
   if ('buckets' in window || 'size' in window) return undefined;
   const calls: StageWindow['calls'] = openTrack(feed);
   const counting: StageWindow['counting'] = openTrack(feed, { fromMs: 0 });

@@ -13,7 +13,7 @@ import { beforeStart, latest, openTrack, put, totalOf } from '../../open-tracks.
 /** Only for a cache whose callers ask for a known number of keys. */
 export function cacheParts(feed: Feed, { actors }: Cast, member: Member): StagePart[] {
   const { rules, source } = member.input as CacheInput;
-  const keyCount = numberOf(inputOf(actors, 'arrivals'), 'keys');
+  const keyCount = inputOf(actors, 'arrivals')?.keys;
   if (!keyCount) return [];
   const count = (counts: (step: Step) => boolean) => totalOf(feed, member.steps, (step) => Number(counts(step)));
   const callsTo = (address: string) =>

@@ -5,6 +5,7 @@ import type { Step } from '../../../../../analysis/facts/steps.ts';
 import { wordsFor } from '../../../../words/state-words.ts';
 import type { CrowdBox, StagePart, StageTry, Status, SwitchState, Timed } from '../../../stage.ts';
 import type { Track } from '../../../track.ts';
+import type { MachineId, StateOf } from '../../../../../machines/catalogue.ts';
 import { formatDuration } from '../../../../../text/duration.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../../../../trace/fields.ts';
@@ -37,7 +38,7 @@ interface Caller {
 
 /** It has one part for the card's own work, and one for its breaker. */
 export function callerOf(feed: Feed, cast: Cast, members: readonly Member[]): Caller {
-  const running = (...ids: string[]) => members.filter(({ machine }) => ids.includes(machine));
+  const running = (...ids: MachineId[]) => members.filter(({ machine }) => ids.includes(machine));
   const [[pool], [breaker], [timeout]] = [running('bulkhead'), running('breaker'), running('callTimeout')];
   const retries = running('retry', 'kazooRetry');
   const timeoutMs = retries.length > 0 ? undefined : numberOf(timeout?.input, 'totalMs');
@@ -151,11 +152,11 @@ function retriesOf(feed: Feed, cast: Cast, copies: readonly Member[]): Caller {
   return { parts: [{ is: 'retries', ...counts }] };
 }
 
+const sleepers: readonly MachineId[] = ['retry', 'caller', 'taskSeeker', 'poller'];
+
 /** A `caller` also takes locks and permits, which its place shows, so only its sleeps are followed. */
 export function crowdTries(feed: Feed, cast: Cast, participants: readonly string[]): Pick<CrowdBox, 'tries' | 'fates'> {
-  const members = membersOf(feed, cast, participants).filter(({ machine }) =>
-    ['retry', 'caller', 'taskSeeker', 'poller'].includes(machine),
-  );
+  const members = membersOf(feed, cast, participants).filter(({ machine }) => sleepers.includes(machine));
   const askers = membersOf(feed, cast, participants).filter(({ machine }) => machine === 'asker');
   if (members.length === 0 && askers.length === participants.length && inputOf(cast.actors, 'relay'))
     return { fates: askers.map((member) => fateOf(feed, member)) };
@@ -168,12 +169,14 @@ export function crowdTries(feed: Feed, cast: Cast, participants: readonly string
   return { tries: members.map(follow), ...fates };
 }
 
-const fatesByState: Partial<Record<string, 'answered' | 'gave up'>> = {
+type Fate = 'answered' | 'gave up';
+
+const fatesByState: Partial<Record<string, Fate>> = {
   done: 'answered',
   answered: 'answered',
   refused: 'gave up',
   failed: 'gave up',
-};
+} satisfies Partial<Record<StateOf<'caller' | 'asker'>, Fate>>;
 
 function fateOf(feed: Feed, { address, steps }: Member): NonNullable<CrowdBox['fates']>[number] {
   const outcome = trackOf(feed, steps, ({ to }) => fatesByState[to] ?? null);
@@ -185,7 +188,7 @@ const positions: Partial<Record<string, SwitchState['position']>> = {
   open: 'open',
   isolated: 'open',
   halfOpen: 'half-open',
-};
+} satisfies Partial<Record<StateOf<'breaker'>, SwitchState['position']>>;
 
 /** The ticks of more calls than this would merge. */
 const mostTicks = 1000;

@@ -2,6 +2,7 @@ import { isSuccess } from '../../../../../analysis/facts/calls.ts';
 import type { Step } from '../../../../../analysis/facts/steps.ts';
 import type { CardBox, Status } from '../../../stage.ts';
 import type { Track } from '../../../track.ts';
+import type { ByMachine, MachineId } from '../../../../../machines/catalogue.ts';
 import { counted } from '../../../../../text/count.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { textOf } from '../../../../../trace/fields.ts';
@@ -46,7 +47,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
 }
 
 /** A card shows the first part that its machines have. */
-const partsByMachine: Readonly<Record<string, PartBuilder>> = {
+const partsByMachine: ByMachine<PartBuilder> = {
   appender: draftParts,
   scheduledJob: scheduleParts,
   follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
@@ -64,7 +65,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
 };
 
 /** Machines that say more about a process than those around them, the most telling first. */
-const speaking = [
+const speaking: readonly MachineId[] = [
   'program',
   'taskWorker',
   'taskSeeker',
@@ -79,8 +80,8 @@ const speaking = [
 
 /** @returns the machines, all of one kind, whose states are the card's status. */
 export function speakersOf(members: readonly Member[]): Member[] {
-  const has = (id: string) => members.some(({ machine }) => machine === id);
-  const kind = [...speaking, ...Object.keys(beliefWords)].find(has) ?? members[0]!.machine;
+  const has = (id: MachineId) => members.some(({ machine }) => machine === id);
+  const kind = [...speaking, ...(Object.keys(beliefWords) as MachineId[])].find(has) ?? members[0]!.machine;
   return members.filter(({ machine }) => machine === kind);
 }
 

@@ -1,9 +1,9 @@
 import type { StagePart } from '../../../stage.ts';
-import type { WallClock } from '../../../../../machines/clock/clocks.ts';
 import type { Stamp } from '../../../../../machines/clock/node.ts';
+import type { InputOf } from '../../../../../machines/catalogue.ts';
 import { formatDuration } from '../../../../../text/duration.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
-import { numberOf, textOf } from '../../../../../trace/fields.ts';
+import { numberOf } from '../../../../../trace/fields.ts';
 import { participantOf } from '../../../../../trace/participant-of.ts';
 import type { Cast, Member } from '../../cast.ts';
 import { inputOf } from '../../actors.ts';
@@ -24,9 +24,15 @@ function countersOf(
   return nodes.map((id) => [`by ${nameOf(id)}`, ({ vector }) => vector[id] ?? 0]);
 }
 
+/** A scenario may add these fields to the input of a clock or an editor, for the card to show. */
+interface ClockCardInput extends Partial<Pick<InputOf<'clock'>, 'wall'>> {
+  /** Who told it of a write by telephone, and when. */
+  phoned?: { by: string; atMs: number };
+}
+
 /** Limitation: shows the offset that the clock starts with, and neither its drift nor later adjustments. */
 export function clockParts(feed: Feed, cast: Cast, { address, machine, input, steps }: Member): StagePart[] {
-  const { wall, phoned: call } = input as { wall?: WallClock; phoned?: { by: string; atMs: number } };
+  const { wall, phoned: call } = input as ClockCardInput;
   const phoned = call && { ...call, to: participantOf(address) };
   if (machine === 'editor') {
     const value = trackOf(
@@ -38,7 +44,7 @@ export function clockParts(feed: Feed, cast: Cast, { address, machine, input, st
     return [{ is: 'clock', offsetMs: wall?.offsetMs, counters: [{ label: 'saw', value }], phoned }];
   }
   const stamps = trackOf(feed, steps, ({ effects }) => effects[0]?.['stamp'] as Stamp | undefined);
-  const clock = textOf(inputOf(cast.actors, 'stamped-store'), 'clock') ?? 'wall';
+  const clock = inputOf(cast.actors, 'stamped-store')?.clock ?? 'wall';
   const counters = countersOf(clock, cast).map(([label, read]) => ({
     label,
     value: trackOf(feed, changesOf(stamps), () => String(read(latest(stamps)!)), '0'),

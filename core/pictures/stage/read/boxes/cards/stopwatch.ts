@@ -4,6 +4,7 @@ import { errorIn, isSuccess } from '../../../../../analysis/facts/calls.ts';
 import { isInState, type Step } from '../../../../../analysis/facts/steps.ts';
 import type { PartOf, StagePart, TimedCall } from '../../../stage.ts';
 import { type Track, valueAt } from '../../../track.ts';
+import type { MachineId } from '../../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../../../../trace/fields.ts';
 import type { Cast, Member } from '../../cast.ts';
@@ -14,7 +15,7 @@ import { pingDeadlines } from './patience.ts';
 export function stopwatchParts(feed: Feed, cast: Cast, retry: Member, members: readonly Member[]): StagePart[] {
   const deadlineMs = numberOf(retry.input, 'deadlineMs') ?? Infinity;
   if (deadlineMs === Infinity) return [];
-  const running = (id: string) => members.find(({ machine }) => machine === id);
+  const running = (id: MachineId) => members.find(({ machine }) => machine === id);
   const timeoutMs = numberOf(running('callTimeout')?.input, 'totalMs');
   const calls = openTrack<TimedCall>(feed);
   const part: PartOf<'stopwatch'> = { is: 'stopwatch', deadlineMs, timeoutMs, tone: 'waits', call: calls };

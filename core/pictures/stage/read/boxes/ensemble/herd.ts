@@ -3,8 +3,8 @@
 import { killed } from '../../../../../analysis/facts/faults.ts';
 import { isInState, type Step } from '../../../../../analysis/facts/steps.ts';
 import type { HerdPhase, HerdWorker, StageHerd } from '../../../herd.ts';
+import type { StateOf } from '../../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
-import { textOf } from '../../../../../trace/fields.ts';
 import { parentOf } from '../../../../../zk/paths.ts';
 import type { Cast } from '../../cast.ts';
 import { emits, inputOf } from '../../actors.ts';
@@ -17,11 +17,11 @@ const phasesByState: Readonly<Record<string, HerdPhase>> = {
   sleeping: 'asleep',
   watching: 'watching',
   queueing: 'queued',
-};
+} satisfies Partial<Record<StateOf<'taskSeeker'>, HerdPhase>>;
 
 export function herdOf(feed: Feed, cast: Cast, members: readonly string[]): StageHerd {
   const workers = members.map((who, member) => workerOf(feed, who, member));
-  const linePath = textOf(inputOf(cast.actors, 'lock'), 'path');
+  const linePath = inputOf(cast.actors, 'lock')?.path;
   let line: number[] = [];
   treeOf(feed, cast).forEach((event) => {
     const member = members.indexOf(event.life.owner ?? '');

@@ -5,7 +5,6 @@ import type { Status, ZooKeeperBox } from '../../../stage.ts';
 import type { Track } from '../../../track.ts';
 import { formatDuration } from '../../../../../text/duration.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
-import { textOf } from '../../../../../trace/fields.ts';
 import { machineOf, participantOf } from '../../../../../trace/participant-of.ts';
 import type { Typed } from '../../../../../trace/record.ts';
 import { joinPath, parentOf } from '../../../../../zk/paths.ts';
@@ -18,7 +17,7 @@ import { growthBy, treeOf } from './tree.ts';
 
 /** @returns nothing unless the workers are a crowd. */
 export function poolIn(feed: Feed, cast: Cast, roles: readonly BoxRole[]): Pick<ZooKeeperBox, 'pool'> {
-  const path = textOf(inputOf(cast.actors, 'taskSeeker'), 'path');
+  const path = inputOf(cast.actors, 'taskSeeker')?.path;
   const crowd = roles.find(({ kind }) => kind === 'crowd');
   if (!crowd || (path === undefined && !(`${crowd.members[0]}/poller` in cast.actors))) return {};
   const neighbour = Object.keys(cast.actors)

@@ -1,7 +1,6 @@
 import { affectedBy, withActiveFaults } from '../../../../../analysis/facts/faults.ts';
 import type { StageServer, Status } from '../../../stage.ts';
 import type { Feed, Stream } from '../../../../../trace/feed.ts';
-import { textOf } from '../../../../../trace/fields.ts';
 import type { RecordOf } from '../../../../../trace/record.ts';
 import type { Cast } from '../../cast.ts';
 import { inputOf } from '../../actors.ts';
@@ -20,7 +19,7 @@ const positions: Partial<Record<RecordOf<'ensemble'>['change'], Status>> = {
 /** @returns the servers of an ensemble. If the run is about the znode of a writer, each shows its own copy. */
 export function serversIn(feed: Feed, cast: Cast, { members }: BoxRole): StageServer[] {
   if (members.length < 2) return [];
-  const path = textOf(inputOf(cast.actors, 'writer'), 'path');
+  const path = inputOf(cast.actors, 'writer')?.path;
   const changes = picked(feed.records('znode'), (change) => (change.path === path ? change : undefined));
   let highest = 0;
   const newest = trackOf(feed, changes, ({ version = 0 }) => (highest = Math.max(highest, version)));

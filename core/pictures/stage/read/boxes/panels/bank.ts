@@ -2,7 +2,6 @@ import { chargeReader } from '../../../../../analysis/facts/charges.ts';
 import type { Step } from '../../../../../analysis/facts/steps.ts';
 import type { PanelBox, StageEntry, Status } from '../../../stage.ts';
 import { hasHappened, instantOf } from '../../../track.ts';
-import type { ProgramInput } from '../../../../../machines/program/program.ts';
 import { counted } from '../../../../../text/count.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { numberOf } from '../../../../../trace/fields.ts';
@@ -23,7 +22,7 @@ export type BankWords = typeof chargeWords;
 
 /** The bank also serves `bill`, and its work goes by the name that the reader's code calls. */
 export function bankWordsOf(actors: Cast['actors']): BankWords {
-  const input = inputOf(actors, 'program') as ProgramInput | undefined;
+  const input = inputOf(actors, 'program');
   return input?.setup.services?.includes('bill') ? billWords : chargeWords;
 }
 
@@ -35,7 +34,7 @@ export function bankOf(feed: Feed, cast: Cast, { address, steps }: Member): Pick
   const status = openTrack<Status | null>(feed);
   const chargeAt = chargeReader(address, inputOf(cast.actors, 'program') !== undefined);
   // Over HTTP, a bank can't count orders, and only the verdict can call a charge a repeat.
-  const isOverHttp = ['relay', 'arrivals'].every((machine) => inputOf(cast.actors, machine) !== undefined);
+  const isOverHttp = (['relay', 'arrivals'] as const).every((machine) => inputOf(cast.actors, machine) !== undefined);
   let [begun, charges, orders] = [0, 0, 0];
   judged(feed, feed.records('step')).forEach((step) => {
     const charge = chargeAt(step);

@@ -1,4 +1,5 @@
 import type { PanelBox } from '../../../stage.ts';
+import type { ByMachine } from '../../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../../trace/feed.ts';
 import { type Cast, membersOf } from '../../cast.ts';
 import { inputOf } from '../../actors.ts';
@@ -18,7 +19,7 @@ import { machineStatusOf } from '../states.ts';
 import { keyParts, resourceParts, stockParts } from '../stores.ts';
 
 /** By machine. A machine without a row shows nothing. */
-const partsByMachine: Readonly<Record<string, PartBuilder>> = {
+const partsByMachine: ByMachine<PartBuilder> = {
   model: serverParts,
   workerQueue: serverParts,
   flakyService: flakyServiceParts,

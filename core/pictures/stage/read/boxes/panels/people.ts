@@ -36,7 +36,7 @@ function stateParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): Stag
 
 /** A person's state, and whether their answer came from a fallback. */
 function pageParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
-  const fallback = textOf(inputOf(cast.actors, 'fallback'), 'value');
+  const fallback = inputOf(cast.actors, 'fallback')?.value;
   const state = laneStatusOf(feed, cast, role, member, machineStatusOf(feed, cast, member));
   const note = trackOf(feed, member.steps, ({ event, to }) => {
     if (to !== 'answered') return undefined;
@@ -80,7 +80,7 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
 export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): StagePart[] {
   const counter = () => openTrack(feed, 0);
   const [open, answered, failed, refused, cached] = [counter(), counter(), counter(), counter(), counter()];
-  const fallback = textOf(inputOf(cast.actors, 'fallback'), 'value');
+  const fallback = inputOf(cast.actors, 'fallback')?.value;
   let areAllRefusals = true;
   feed.records('step').forEach((step) => {
     if (isSkip(step) && step.event['from'] === address) return add(open, step, -1);
