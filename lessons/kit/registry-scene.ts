@@ -4,5 +4,5 @@ import type { StoryScene } from '../../core/pictures/stage/read/cast.ts';
 export const registryScene: Omit<StoryScene, 'drawing'> = {
   closeUp: 'ana',
   sessions: ['ana'],
-  boxes: [{ id: 'ana' }, { id: 'a-client', name: 'Clients', tier: 'below' }],
+  boxes: [{ id: 'ana' }, { id: 'a-client', name: 'Clients', tier: 'resource' }],
 };

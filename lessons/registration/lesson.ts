@@ -57,7 +57,7 @@ export default lesson({
   minutes: 10,
   scene: {
     ...registryScene,
-    boxes: [{ id: 'ana' }, { id: 'new-ana', name: 'New Ana' }, { id: 'a-client', name: 'Clients', tier: 'below' }],
+    boxes: [{ id: 'ana' }, { id: 'new-ana', name: 'New Ana' }, { id: 'a-client', name: 'Clients', tier: 'resource' }],
     sessions: ['ana', 'new-ana'],
     code: ['ana'],
     client: 'heart',

@@ -32,7 +32,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   staging: {
     speed: 1.3,
     stripLanes: (lanes) => lanes.filter((lane) => lane !== claimedLock),
-    scene: { boxes: [{ id: 'bank', name: 'Customers', tier: 'below' }] },
+    scene: { boxes: [{ id: 'bank', name: 'Customers', tier: 'resource' }] },
   },
   titles: { code: 'What Ana and Bo run tonight, and Cleo tomorrow' },
   start: { code: underLock(billAll) },

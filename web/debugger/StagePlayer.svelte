@@ -32,7 +32,7 @@
   /** The reader has put the chart away. */
   let isDismissed = $state(false);
   const showsChart = $derived(stageView?.showsChart() ?? false);
-  const firstWithMachine = $derived(stage.boxes.find(({ id, tier }) => tier === 'code' && hasChart(stage, id))?.id);
+  const firstWithMachine = $derived(stage.boxes.find(({ id, tier }) => tier === 'client' && hasChart(stage, id))?.id);
   const strip = $derived(figure && { ...finishedStrip(figure), stepsMs: stage.steps.map(({ atMs }) => atMs) });
 
   function flip(): void {

@@ -8,7 +8,7 @@ const box = (id: string): PanelBox => ({
   kind: 'panel',
   id,
   name: id,
-  tier: 'above',
+  tier: 'service',
   members: [id],
   condition: [],
   status: [],

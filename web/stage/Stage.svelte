@@ -32,7 +32,7 @@
   const isAtRest = $derived(position.progress === undefined);
   const flippable = $derived(stage.boxes.filter(({ id }) => hasChart(stage, id)));
   const isFlipped = $derived(flippable.some(({ id }) => id === flipped));
-  const chart = $derived(isFlipped || (!isFolded && flippable.some(({ tier }) => tier === 'code') && 'auto'));
+  const chart = $derived(isFlipped || (!isFolded && flippable.some(({ tier }) => tier === 'client') && 'auto'));
   const fitted = $derived(width > 0 ? fitStage(stage, { width, height }, { chart, code: true }) : undefined);
   const plan = $derived(fitted?.plan);
   const scale = $derived(fitted?.scale ?? 1);

@@ -40,7 +40,7 @@ function troubleIn({ overlaps, expiries, end }: RecordingFacts): (process: Recor
 /** We don't have a process's code, so its card has no listing. */
 const bareCard = {
   kind: 'card',
-  tier: 'code',
+  tier: 'client',
   listing: { lines: [] },
   line: [],
   values: [],

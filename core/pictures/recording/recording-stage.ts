@@ -64,12 +64,12 @@ function wiresOf({ facts, standings }: Narrative, { id, members }: CardBox): Sta
   ];
 }
 
-const aboveCards = { tier: 'above', members: [], condition: [] } satisfies Partial<StageBox>;
+const inServiceTier = { tier: 'service', members: [], condition: [] } satisfies Partial<StageBox>;
 
 function unobservedBox({ start, isObserved }: RecordingFacts): PanelBox {
   const status = { text: isObserved ? 'no lock is in use' : 'not observed', tone: 'done' } as const;
   return {
-    ...aboveCards,
+    ...inServiceTier,
     id: partyIds.zookeeper,
     name: 'ZooKeeper',
     kind: 'panel',
@@ -81,7 +81,7 @@ function unobservedBox({ start, isObserved }: RecordingFacts): PanelBox {
 function emptyBox({ start }: RecordingFacts): PanelBox {
   const status = { text: 'nothing is recorded', tone: 'done' } as const;
   return {
-    ...aboveCards,
+    ...inServiceTier,
     id: partyIds.others,
     name: 'Your programs',
     kind: 'panel',
@@ -106,7 +106,7 @@ function serviceBox({ processes }: RecordingFacts): PanelBox {
     setValue(latest, finishOf(made), signs);
   }
   return {
-    ...aboveCards,
+    ...inServiceTier,
     id: partyIds.service,
     name: 'Service',
     kind: 'panel',
@@ -123,7 +123,7 @@ function zookeeperBox(facts: RecordingFacts, boxOf: BoxLookup): ZooKeeperBox {
     return { path: '', name: 'unknown', from: startOf(gap), ...to, status: [[gap.fromMs, gap.fromSeq, status]] };
   });
   return {
-    ...aboveCards,
+    ...inServiceTier,
     id: partyIds.zookeeper,
     name: 'ZooKeeper',
     kind: 'zookeeper',

@@ -34,22 +34,22 @@ export default builder;
 function electionOf({ boxes }: Stage, run: Run): ElectionBoard | undefined {
   const { trace, actors } = run;
   const idsIn = (tier: Tier) => boxes.filter((box) => box.tier === tier).map(({ id }) => id);
-  const [elector] = idsIn('above');
+  const [elector] = idsIn('service');
   const everyMs = inputOf(actors, 'orders')?.everyMs;
   if (elector === undefined || everyMs === undefined) return undefined;
   const sessions = boxes.flatMap((box) => (box.kind === 'zookeeper' ? box.sessions : []));
   const line = lineOf(trace, sessions);
-  const candidates = [...new Set([...line.map(({ owner }) => owner), ...idsIn('code')])];
+  const candidates = [...new Set([...line.map(({ owner }) => owner), ...idsIn('client')])];
   return {
     elector,
     candidates,
-    receivers: idsIn('below'),
+    receivers: idsIn('resource'),
     line,
     minority: minorityOf(trace, sessions),
     watches: watchesOf(trace),
     wakeUps: wakeUpsOf(trace),
     orders: ordersOf(run),
-    restarts: idsIn('below').flatMap((receiver) => restartsOf(run, receiver)),
+    restarts: idsIn('resource').flatMap((receiver) => restartsOf(run, receiver)),
     isActive: Object.fromEntries(candidates.map((who) => [who, activityOf(run, who)])),
     everyMs,
   };

@@ -216,7 +216,7 @@ test.each([
   const lesson = findLesson(lessons, 'two-holders');
   const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, 'as-written')));
   const { frames, chart, height } = planStage(stage, size, { chart: true });
-  const others = stage.boxes.filter(({ tier }) => tier !== 'code').map(({ id }) => frames.get(id)!);
+  const others = stage.boxes.filter(({ tier }) => tier !== 'client').map(({ id }) => frames.get(id)!);
   expect(others.map((frame) => touch(frame, chart!))).toEqual([false, false]);
   expect(height).toBeCloseTo(size.height);
   expect(chart!.height).toBeGreaterThanOrEqual(176);

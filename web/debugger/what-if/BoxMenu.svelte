@@ -35,7 +35,7 @@
   });
   const items = $derived<PressItem[]>([
     ...(obstacle ? [] : faultItems()),
-    ...(box?.tier === 'code' && hasChart(stage, box.id)
+    ...(box?.tier === 'client' && hasChart(stage, box.id)
       ? [{ label: 'Show its state machine', press: () => onflip(box.id) }]
       : []),
     ...(obstacle ? [] : [{ label: 'Something else …', press: () => onmore(target) }]),

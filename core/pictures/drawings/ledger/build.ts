@@ -36,5 +36,5 @@ const builder: DrawingBuilder<StageLedger, LedgerOptions> = {
 export default builder;
 
 function emptyBox(id: string, name: string): StageBox {
-  return { id, name, kind: 'panel', tier: 'below', members: [], condition: [], status: [], parts: [] };
+  return { id, name, kind: 'panel', tier: 'resource', members: [], condition: [], status: [], parts: [] };
 }

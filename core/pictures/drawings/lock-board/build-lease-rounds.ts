@@ -14,7 +14,7 @@ export function buildLeaseRounds(stage: Stage, run: Run): BuiltDrawing<LeaseRoun
   const cluster = stage.boxes.find((box) => box.kind === 'panel' && box.parts[0]?.is === 'rounds');
   const votes = cluster?.kind === 'panel' ? cluster.parts[0] : undefined;
   const holder = stage.boxes.find(({ kind }) => kind === 'card')?.id;
-  const store = stage.boxes.find((box) => box.tier === 'below' && box !== cluster)?.id;
+  const store = stage.boxes.find((box) => box.tier === 'resource' && box !== cluster)?.id;
   if (!cluster || votes?.is !== 'rounds' || !holder || !store || stage.boxes.length > 3) return undefined;
   const dial = countdownIn(stage, holder);
   const termMs = inputOf(run.actors, 'lockHolder')?.stopsOn === 'nothing' ? undefined : dial.termMs;

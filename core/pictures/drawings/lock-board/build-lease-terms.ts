@@ -25,7 +25,7 @@ const messageKinds: Readonly<Record<string, LeaseMessage['kind']>> = {
 export function buildLeaseTerms(stage: Stage, run: Run, server: string): BuiltDrawing<LeaseTerms> | undefined {
   const { trace, actors } = run;
   const [holder, successor, another] = stage.lock?.contenders ?? [];
-  const store = stage.boxes.find(({ tier }) => tier === 'below')?.id;
+  const store = stage.boxes.find(({ tier }) => tier === 'resource')?.id;
   if (!holder || !successor || another || !store) return undefined;
   const serverDial = countdownIn(stage, server);
   const messages = messagesOf(trace, holder);

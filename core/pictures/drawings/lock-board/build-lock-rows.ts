@@ -40,7 +40,7 @@ export function buildLockRows(stage: Stage, run: Run): BuiltDrawing<LockRows> | 
       is: 'rows',
       holder,
       successor,
-      store: stage.boxes.find(({ tier }) => tier === 'below')?.id ?? 'resource',
+      store: stage.boxes.find(({ tier }) => tier === 'resource')?.id ?? 'resource',
       absences: absences.flatMap(([type, how]) =>
         faultIntervals(run.trace, type, holder).map((interval) => ({ ...interval, how })),
       ),

@@ -4,22 +4,22 @@ import { columnIn } from '../../stage/paint/divide.ts';
 import type { Stage } from '../../stage/stage.ts';
 
 /** Where a tier begins and ends, as shares of the stage's width or height. */
-type Extents = Record<'above' | 'code' | 'below', readonly [from: number, to: number]>;
+type Extents = Record<'service' | 'client' | 'resource', readonly [from: number, to: number]>;
 
 const columns = {
-  bare: { above: [0, 0.48], code: [0.75, 1], below: [1, 1] },
-  stock: { above: [0, 0.295], code: [0.495, 0.7], below: [0.82, 1] },
-  bills: { above: [0, 0.285], code: [0.41, 0.655], below: [0.71, 1] },
+  bare: { service: [0, 0.48], client: [0.75, 1], resource: [1, 1] },
+  stock: { service: [0, 0.295], client: [0.495, 0.7], resource: [0.82, 1] },
+  bills: { service: [0, 0.285], client: [0.41, 0.655], resource: [0.71, 1] },
 } satisfies Record<string, Extents>;
 
 const rows = {
-  bare: { above: [0, 0.52], code: [0.8, 1], below: [1, 1] },
-  stock: { above: [0, 0.36], code: [0.555, 0.75], below: [0.865, 1] },
-  bills: { above: [0, 0.29], code: [0.39, 0.725], below: [0.765, 1] },
+  bare: { service: [0, 0.52], client: [0.8, 1], resource: [1, 1] },
+  stock: { service: [0, 0.36], client: [0.555, 0.75], resource: [0.865, 1] },
+  bills: { service: [0, 0.29], client: [0.39, 0.725], resource: [0.765, 1] },
 } satisfies Record<string, Extents>;
 
 function layoutOf({ boxes }: Stage): keyof typeof rows {
-  const atStake = boxes.find(({ tier }) => tier === 'below');
+  const atStake = boxes.find(({ tier }) => tier === 'resource');
   if (atStake?.kind !== 'panel') return 'bare';
   return atStake.parts[0]?.is === 'bills' ? 'bills' : 'stock';
 }
@@ -27,7 +27,7 @@ function layoutOf({ boxes }: Stage): keyof typeof rows {
 /** @param head the height of ZooKeeper's heading, which stays clear of the cards' rows. */
 export function ticketFrames(stage: Stage, room: Box, head: number, isAcross: boolean): Map<string, Box> {
   const extents = (isAcross ? columns : rows)[layoutOf(stage)];
-  const cards = stage.boxes.filter(({ tier }) => tier === 'code');
+  const cards = stage.boxes.filter(({ tier }) => tier === 'client');
   const tallest = layoutOf(stage) === 'bills' ? 132 : 88;
   const frames = stage.boxes.map((box): [string, Box] => {
     const [from, to] = extents[box.tier];

@@ -32,7 +32,7 @@ const hasChart = (box: StageBox): boolean =>
 /** From left to right: what the client serves, the client, ZooKeeper, and those who look the client up there. */
 export function closeUpFrames({ boxes }: Stage, room: Box): Map<string, Box> {
   const shares = room.width < phoneWidth ? narrow : wide;
-  const placeOf = (box: StageBox) => (looksUp(box) ? 3 : ['below', 'code', 'above'].indexOf(box.tier));
+  const placeOf = (box: StageBox) => (looksUp(box) ? 3 : ['resource', 'client', 'service'].indexOf(box.tier));
   const widthOf = (box: StageBox) => {
     if (box.kind === 'zookeeper') return 0;
     return box.kind === 'panel' ? shares.panel : hasChart(box) ? shares.chartCard : shares.card;
@@ -41,7 +41,7 @@ export function closeUpFrames({ boxes }: Stage, room: Box): Map<string, Box> {
     if (box.kind !== 'card') return shares.panelWire;
     return hasChart(box) ? shares.chartWire : shares.wire;
   };
-  const cards: StageBox[] = boxes.filter(({ tier }) => tier === 'code');
+  const cards: StageBox[] = boxes.filter(({ tier }) => tier === 'client');
   const row = boxes.filter((box) => cards.indexOf(box) < 1).sort((a, b) => placeOf(a) - placeOf(b));
   const rest = row.reduce((left, box) => left - widthOf(box) - wireAfter(box), 1 + wireAfter(row.at(-1)!));
   const frames = new Map<string, Box>();

@@ -132,7 +132,7 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   const ailment = status?.isAiling ? status.tone : undefined;
   // A card that ails is stuck, like a service that hangs.
   const stuck = condition === 'hung' ? (ailment ?? 'doubtful') : box.kind === 'card' && ailment;
-  const plain = box.tier === 'code' ? 'plate' : ailment ? `ailing ${ailment}` : 'box';
+  const plain = box.tier === 'client' ? 'plate' : ailment ? `ailing ${ailment}` : 'box';
   const look = condition === 'dead' ? 'dashed' : stuck ? `ailing ${stuck}` : isLit ? 'lit' : plain;
   rect(scene, look, inset(frame, 0.75), 10);
   if (condition === 'frozen') hatch(scene, 'frost', inset(frame, 3));

@@ -64,7 +64,7 @@ function drawToken(scene: Scene, token: number, tone: Tone, { x, y, width }: Box
 /** Where the lock comes from and goes back to. Only ZooKeeper's line has room to show it while it's free. */
 function homeOf(scene: Scene): { at: Point; radius: number; isShown: boolean } {
   const { boxes } = scene.stage;
-  const grantor = boxes.find(({ tier }) => tier === 'above') ?? boxes[0]!;
+  const grantor = boxes.find(({ tier }) => tier === 'service') ?? boxes[0]!;
   if (grantor.kind !== 'zookeeper' || !grantor.hidesRecipe)
     return { at: centreOf(frameOf(scene, grantor.id)), radius: 6, isShown: false };
   const { spot, radius } = placesOf(scene, grantor);

@@ -15,7 +15,7 @@ export const largestRadius = 72;
 
 /** Whether the only client's znode hangs under its dial. Otherwise, across, znodes have a column beside the dials. */
 export function hangsZnodes({ plan, stage }: Scene, zookeeper: ZooKeeperBox): boolean {
-  const isAlone = stage.boxes.filter(({ tier }) => tier === 'code').length === 1;
+  const isAlone = stage.boxes.filter(({ tier }) => tier === 'client').length === 1;
   return plan.isAcross && isAlone && zookeeper.sessions.length > 0 && isOnePath(zookeeper);
 }
 

@@ -82,7 +82,7 @@ function openScene(
   const moment = momentOf(stage, position);
   // While only time passes, the focus stays where it was. In continuous time it would flicker.
   const told = 'step' in position && !stage.clock ? position.step - Number(moment.step.focus === '') : -1;
-  const lookedAt = stage.clock && stage.boxes.find(({ id, tier }) => tier === 'code' && look.includes(id));
+  const lookedAt = stage.clock && stage.boxes.find(({ id, tier }) => tier === 'client' && look.includes(id));
   const openCard = open ?? lookedAt?.id ?? cardInFocus(stage, told);
   const pen = new Pen([], moment.pace);
   return {
@@ -111,7 +111,7 @@ function dimUnless(isLookedAt: boolean, pen: Pen, draw: () => void): void {
 
 /** @returns the card at fault if this step does harm, or the one that it is about, or else the one that the last such step was about. */
 export function cardInFocus({ boxes, steps }: Stage, step: number): string | undefined {
-  const cards = boxes.filter(({ tier }) => tier === 'code').map(({ id }) => id);
+  const cards = boxes.filter(({ tier }) => tier === 'client').map(({ id }) => id);
   const harm = steps[step]?.isHarm ? steps[step] : undefined;
   const blamed = boxes.filter((box) => harm && box.kind === 'card' && hasHappened(box.listing.blame?.from, harm));
   if (blamed.length === 1) return blamed[0]!.id;

@@ -9,9 +9,9 @@ import type { Stage, StageBox, StagePart } from '../stage.ts';
 export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
   const isClient = ({ id, kind }: StageBox) =>
     kind === 'panel' && wires.some(({ between }) => between[0] === id && between[1] === 'zookeeper');
-  const [resources = [], clients = [], services = []] = ['below', 'code', 'above'].map((tier) =>
+  const [resources = [], clients = [], services = []] = ['resource', 'client', 'service'].map((tier) =>
     boxes
-      .filter((box) => (isClient(box) ? 'code' : box.tier) === tier)
+      .filter((box) => (isClient(box) ? 'client' : box.tier) === tier)
       .sort((a, b) => Number(isClient(a)) - Number(isClient(b))),
   );
   const isChain = clients
@@ -43,7 +43,7 @@ export function suitsAcross(stage: Stage): boolean {
 
 /** If a stage has only a client and a service, the client's breaker is drawn as a switch in the wire between them. */
 export function partInWire({ boxes }: Stage, box: StageBox): StagePart | undefined {
-  const isAlone = boxes.length === 2 && boxes.some(({ tier }) => tier === 'above');
+  const isAlone = boxes.length === 2 && boxes.some(({ tier }) => tier === 'service');
   return isAlone && box.kind === 'card' ? box.parts.find(({ is }) => is === 'breaker') : undefined;
 }
 
@@ -132,43 +132,43 @@ const hasNamedPages = (box: StageBox): boolean =>
 
 /** For a stage that draws the timers of a call. */
 const timerShares: ColumnShares = {
-  wide: { below: 0.2, code: 0.3, above: 0.16 },
-  narrow: { below: 0.24, code: 0.34, above: 0.24 },
+  wide: { resource: 0.2, client: 0.3, service: 0.16 },
+  narrow: { resource: 0.24, client: 0.34, service: 0.24 },
 };
 
 const plainShares: ColumnShares = {
-  wide: { below: 0.19, code: 0.22, above: 0.26 },
-  narrow: { below: 0.21, code: 0.3, above: 0.26 },
+  wide: { resource: 0.19, client: 0.22, service: 0.26 },
+  narrow: { resource: 0.21, client: 0.3, service: 0.26 },
 };
 
 /** Stages of three columns in which something needs more room than `plainShares` gives it. The first row that suits is used. */
 const specialShares: (ColumnShares & { suits: (stage: Stage) => boolean })[] = [
-  { suits: ({ boxes }) => boxes.some(hasRounds), wide: { below: 0.21, code: 0.23, above: 0.42 } },
+  { suits: ({ boxes }) => boxes.some(hasRounds), wide: { resource: 0.21, client: 0.23, service: 0.42 } },
   { suits: hasTimers, ...timerShares },
   {
     suits: isAboutWrites,
-    wide: { below: 0.25, code: 0.26, above: 0.28 },
-    narrow: { below: 0.31, code: 0.3, above: 0.27 },
+    wide: { resource: 0.25, client: 0.26, service: 0.28 },
+    narrow: { resource: 0.31, client: 0.3, service: 0.27 },
   },
   {
     suits: ({ boxes }) => boxes.some(hasCache),
-    wide: { below: 0.17, code: 0.27, above: 0.28 },
-    narrow: { below: 0.22, code: 0.3, above: 0.28 },
+    wide: { resource: 0.17, client: 0.27, service: 0.28 },
+    narrow: { resource: 0.22, client: 0.3, service: 0.28 },
   },
   {
     suits: ({ boxes, clock }) => clock !== undefined && boxes.some(hasQueue),
-    wide: { below: 0.17, code: 0.21, above: 0.36 },
-    narrow: { below: 0.24, code: 0.22, above: 0.38 },
+    wide: { resource: 0.17, client: 0.21, service: 0.36 },
+    narrow: { resource: 0.24, client: 0.22, service: 0.38 },
   },
   {
     suits: ({ boxes }) => boxes.some(hasNamedPages),
     wide: plainShares.wide,
-    narrow: { below: 0.27, code: 0.3, above: 0.27 },
+    narrow: { resource: 0.27, client: 0.3, service: 0.27 },
   },
 ];
 
 /** With more than three columns, each gets an equal part of the width, and fills this much of it. */
-const chainFill: TierShares = { below: 0.55, code: 0.88, above: 0.75 };
+const chainFill: TierShares = { resource: 0.55, client: 0.88, service: 0.75 };
 
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
@@ -177,7 +177,7 @@ function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean
   if (columns === 3) return shareIn(specialShares.find(({ suits }) => suits(stage)) ?? plainShares);
   if (hasTimers(stage)) return shareIn(timerShares);
   // The remaining cases have two columns. A pool of workers needs nearly the whole width.
-  if (stage.boxes.some(hasHerd)) return box.tier === 'above' ? 0.4 : 0.48;
+  if (stage.boxes.some(hasHerd)) return box.tier === 'service' ? 0.4 : 0.48;
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;
-  return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
+  return (isWide ? 0.33 : box.tier === 'client' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
 }

@@ -14,7 +14,7 @@ import { shownLineCount } from './listings/code-excerpt.ts';
 export const wireLengths = { shortest: 22, fair: 44, longest: 104 };
 
 function rowsOf({ boxes }: Stage): StageBox[][] {
-  return ['above', 'code', 'below'].map((tier) => boxes.filter((box) => box.tier === tier));
+  return ['service', 'client', 'resource'].map((tier) => boxes.filter((box) => box.tier === tier));
 }
 
 export function rowHeights(stage: Stage, sizes: Sizes, width: number): number[] {
@@ -77,7 +77,7 @@ function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: 
 
 /** Whether a panel has its name and its parts in one row. */
 export function isInline({ tier, parts }: PanelBox, count: number, width: number): boolean {
-  return tier === 'below' && width / count >= 300 && !parts.some((part) => 'shelf' in part || isStanding(part));
+  return tier === 'resource' && width / count >= 300 && !parts.some((part) => 'shelf' in part || isStanding(part));
 }
 
 function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {

@@ -119,7 +119,10 @@ function fitsNarrowColumns(stage: Stage): boolean {
 
 /** In rows, a store has its code in its own box. */
 function listedGroups({ boxes, wires }: Stage, isAcross: boolean): CodeOwner[][] {
-  const [cards, stores] = [boxes.filter(({ tier }) => tier === 'code'), boxes.filter(({ tier }) => tier !== 'code')];
+  const [cards, stores] = [
+    boxes.filter(({ tier }) => tier === 'client'),
+    boxes.filter(({ tier }) => tier !== 'client'),
+  ];
   return [...codeGroups(cards, wires), ...(isAcross ? codeGroups(stores) : [])];
 }
 

@@ -32,7 +32,7 @@ export function columnOf(scene: Scene, zookeeper: string, owner: string, at = sc
 }
 
 function rowOf({ stage, plan }: Scene, frame: Box, owner: string): Box {
-  const cards = stage.boxes.filter(({ tier }) => tier === 'code');
+  const cards = stage.boxes.filter(({ tier }) => tier === 'client');
   const top = plan.sizes.head - 4;
   const rows = stack(
     { ...frame, y: frame.y + top, height: frame.height - top },
@@ -86,7 +86,7 @@ export function routeOf(scene: Scene, from: string, to: string, attempt?: number
   if (scene.plan.isAcross) return laneBetween(scene, from, to, attempt);
   if (a.y === b.y) return arcOf(scene, a, b);
   const tierOf = (id: string) => scene.stage.boxes.find((box) => box.id === id)!.tier;
-  if (tierOf(to) === 'code' || (tierOf(from) !== 'code' && a.y < b.y)) {
+  if (tierOf(to) === 'client' || (tierOf(from) !== 'client' && a.y < b.y)) {
     const [start, control, end] = routeOf(scene, to, from, attempt);
     return [end, control, start];
   }

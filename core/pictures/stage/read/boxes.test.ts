@@ -185,7 +185,7 @@ describe('calls', () => {
       kind: 'panel',
       id: 'a',
       name: 'A',
-      tier: 'above',
+      tier: 'service',
       members: [],
       condition: [],
       status: [],

@@ -47,7 +47,7 @@ function finishedParts(parts: readonly StagePart[], endMs: number): StagePart[] 
 function splitAttempts({ boxes, wires }: Stage, run: Run): void {
   const calledOn = ({ between }: StageWire) => boxes.find(({ id }) => id === between[1])!;
   for (const box of boxes) {
-    const [wire, another] = wires.filter((own) => own.between[0] === box.id && calledOn(own).tier === 'above');
+    const [wire, another] = wires.filter((own) => own.between[0] === box.id && calledOn(own).tier === 'service');
     const attempts = wire && !another && calledOn(wire).kind === 'panel' && attemptsOf(run, box);
     if (attempts) wire.attempts = attempts;
   }

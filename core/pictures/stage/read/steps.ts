@@ -38,7 +38,7 @@ export function narrationOf(run: Run, boxes: readonly StageBox[]): RunNarration 
 export function stageSteps({ run, cast, candidates }: RunNarration, wires: readonly StageWire[]): StageStep[] {
   const { boxes } = cast;
   const { records } = run.trace;
-  const code = (boxes.find(({ tier }) => tier === 'code') ?? boxes[0])?.id ?? '';
+  const code = (boxes.find(({ tier }) => tier === 'client') ?? boxes[0])?.id ?? '';
   const start = lastAtRest(cast, candidates);
   const steps: StageStep[] = [
     { ...instantOf(start), text: run.capitalize(firstSentence(cast, wires)), focus: code, messages: [] },

@@ -29,7 +29,7 @@ export function chartShapes(
   const key = scene.outline.isCounted ? undefined : scene.lit?.arrow;
   const last = key === undefined || labelled.includes(key) ? '' : `last: ${scene.arrows[key]!.words}`;
   const stopped = stage.boxes.flatMap(({ name, tier, condition }) => {
-    const fault = tier === 'code' && valueAt(condition, now);
+    const fault = tier === 'client' && valueAt(condition, now);
     return fault ? `${name} is ${fault}` : [];
   });
   const note = stopped.join(', ') || last;

@@ -152,7 +152,7 @@ export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
   );
   return {
     outline: chart.reserved ? outlineOf(chart, [...shownMoves(chart, chart.reserved), ...known], isCounted) : outline,
-    isSolo: paths.length === 1 && place.stage.boxes.filter(({ tier }) => tier === 'code').length === 1,
+    isSolo: paths.length === 1 && place.stage.boxes.filter(({ tier }) => tier === 'client').length === 1,
     states,
     flashes: flashesIn(taken, place),
     arrows: machine.actors.every((actor) => hasLostWatches(actor, place)) ? withoutWatches(arrows, chart) : arrows,

@@ -48,7 +48,7 @@ export function codeGroups(boxes: readonly StageBox[], wires: readonly StageWire
 
 /** For code that is shown apart from the system. The cards' comes first. */
 export function codeGroupsApart({ boxes, wires }: Stage): CodeOwner[][] {
-  const cardsFirst = boxes.toSorted((a, b) => Number(b.tier === 'code') - Number(a.tier === 'code'));
+  const cardsFirst = boxes.toSorted((a, b) => Number(b.tier === 'client') - Number(a.tier === 'client'));
   return codeGroups(cardsFirst, wires);
 }
 
@@ -105,7 +105,7 @@ export function planCode(groups: readonly CodeOwner[][], width: number, isPhone:
     };
   }
   const showsAll = !isPhone && groups.reduce((sum, owners) => sum + heightOf(owners), 0) <= tallestStack;
-  const inTurn = showsAll ? [] : groups.filter(([first]) => first!.tier === 'code');
+  const inTurn = showsAll ? [] : groups.filter(([first]) => first!.tier === 'client');
   const rows = [inTurn, ...groups.filter((owners) => !inTurn.includes(owners)).map((owners) => [owners])].filter(
     (row) => row.length > 0,
   );

@@ -29,7 +29,7 @@ export const cachePart: PartKind<PartOf<'cache'>> = {
 function drawCache(scene: Scene, cache: PartOf<'cache'>, room: Box): void {
   const { stage, plan, now } = scene;
   const card = boxesOfKind(stage, 'card').find(({ parts }) => parts.includes(cache))!;
-  const services = boxesOfKind(stage, 'panel').filter(({ tier }) => tier === 'above');
+  const services = boxesOfKind(stage, 'panel').filter(({ tier }) => tier === 'service');
   const [store, source] = services;
   if (!plan.isAcross || room.height < leastHeight || !store || !source) return drawDecision(scene, cache, store, room);
   const [[, level]] = routeOf(scene, card.id, source.id);

@@ -59,7 +59,7 @@ function pillOf(scene: Scene, index: number, label: string): Pill {
   const message = step.messages[index]!;
   const route = routeOf(scene, message.from, message.to, message.attempt);
   const cards = stage.boxes.filter(({ kind }) => kind === 'card').map(({ id }) => id);
-  const isToStore = stage.boxes.some(({ id, tier }) => id === message.to && tier === 'below');
+  const isToStore = stage.boxes.some(({ id, tier }) => id === message.to && tier === 'resource');
   const isShared = stage.wires.some(({ between }) => between[1] === message.to) && cards.length > 1;
   const mark = isToStore && isShared && cards.includes(message.from) ? markOf(stage, message.from) : undefined;
   const length = Math.abs(route[2][0] - route[0][0]);

@@ -55,7 +55,7 @@ function foreseenWires(actors: Actors, roles: readonly BoxRole[]): [string, stri
   const named = namedPairs(actors).filter(([from, to]) => boxOf(from) !== boxOf(to));
   const wired = new Set(named.flat().map(boxOf));
   const unnamed = roles.filter((role) => role.kind === 'panel' && !wired.has(role)).flatMap(({ members }) => members);
-  const callers = roles.filter(({ tier }) => tier === 'code').map(({ members }) => members[0]!);
+  const callers = roles.filter(({ tier }) => tier === 'client').map(({ members }) => members[0]!);
   return [...named, ...callers.flatMap((from) => unnamed.map((to): [string, string] => [from, to]))];
 }
 

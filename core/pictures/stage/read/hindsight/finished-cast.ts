@@ -111,7 +111,7 @@ function usedWires({ records }: Trace, roles: readonly BoxRole[]): [string, stri
     if (from === undefined || to === undefined || seen.get(from)?.has(to)) continue;
     seen.set(from, (seen.get(from) ?? new Set<string>()).add(to));
     // A store may send to a card on another card's behalf, before that card has asked for anything.
-    const isAnswer = record.kind === 'send' && boxOf(from)?.kind === 'panel' && boxOf(to)?.tier === 'code';
+    const isAnswer = record.kind === 'send' && boxOf(from)?.kind === 'panel' && boxOf(to)?.tier === 'client';
     wires.push(isAnswer ? [to, from] : [from, to]);
   }
   return wires;

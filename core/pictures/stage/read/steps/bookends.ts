@@ -40,38 +40,38 @@ export function firstSentence(cast: StageCast, wires: readonly StageWire[]): str
   const list = (some: readonly StageBox[]) => formatList(some.map((box) => nameOfBox(run, box)));
   const areMany = (some: readonly StageBox[]) => some.length > 1 || some[0]?.kind === 'crowd';
   const inTier = (tier: StageBox['tier']) => boxes.filter((box) => box.tier === tier && box.members.length > 0);
-  const [above, code, below] = [inTier('above'), inTier('code'), inTier('below')];
+  const [services, clients, resources] = [inTier('service'), inTier('client'), inTier('resource')];
   const running = (...ids: readonly MachineId[]) =>
     boxes.filter((box) => ids.some((id) => cast.addressesOf(id).some((address) => cast.boxOf(address) === box)));
   const limit = limitOf(cast, running('model', 'workerQueue')[0]);
-  if (run.trace.header.ownCode?.onDemand) return `${list([...above, ...below])} waits for requests.${limit}`;
+  if (run.trace.header.ownCode?.onDemand) return `${list([...services, ...resources])} waits for requests.${limit}`;
   const programs = running('program');
   if (programs.length > 0) return `${list(programs)} ${areMany(programs) ? 'each run' : 'runs'} your code.${limit}`;
   const [machines = [], usual, guard] = purposes.find(([ids]) => areMany(running(...ids))) ?? [];
   const purpose = machines.some((id) => cast.addressesOf(id).some(cast.hasPermits)) ? sharePermits : usual;
   if (purpose !== undefined) {
-    const keepers = list(above.filter((box) => !running('model').includes(box)));
+    const keepers = list(services.filter((box) => !running('model').includes(box)));
     const where = keepers === '' ? '' : ` ${running('leaseGrantor').length > 0 ? 'from' : 'in'} ${keepers}`;
     const guarded = guard && purpose === usual ? list(running('resource')) : '';
     return `${list(running(...machines))} ${purpose}${where}.${guarded && ` The ${guard!} is meant to protect ${guarded}.`}${limit}`;
   }
-  const callers = below.filter((box) => running('asker', 'arrivals').includes(box));
-  if (above.length > 0 && callers.length > 0)
-    return `calls from ${list(callers)} go through ${list(code)} to ${list(above)}.${limit}`;
-  const relays = code.filter(({ id }) => wires.some(({ between }) => between[1] === id));
-  const origins = code.filter((box) => !relays.includes(box));
+  const callers = resources.filter((box) => running('asker', 'arrivals').includes(box));
+  if (services.length > 0 && callers.length > 0)
+    return `calls from ${list(callers)} go through ${list(clients)} to ${list(services)}.${limit}`;
+  const relays = clients.filter(({ id }) => wires.some(({ between }) => between[1] === id));
+  const origins = clients.filter((box) => !relays.includes(box));
   if (running(...callees).length > 0 && relays.length > 0 && origins.length > 0)
     return `calls from ${list(origins)} go through ${list(relays)} to ${list(running(...callees))}.${limit}`;
   // A warehouse reads the store, and has no dealings with those who write to it.
-  const used = [...above, ...below].filter((box) => !running('warehouse').includes(box));
-  if (used.length === 0) return `the run begins with ${list(code)}.`;
-  const verb = (plural: string) => (areMany(code) ? plural : `${plural}s`);
+  const used = [...services, ...resources].filter((box) => !running('warehouse').includes(box));
+  if (used.length === 0) return `the run begins with ${list(clients)}.`;
+  const verb = (plural: string) => (areMany(clients) ? plural : `${plural}s`);
   const called = used.filter((box) => running(...callees).includes(box));
   const others = used.filter((box) => !called.includes(box));
   if (called.length === 0 || others.some((box) => !running('limiter', 'limiterPolicy').includes(box)))
-    return `${list(code)} ${verb('use')} ${list(used)}.${limit}`;
+    return `${list(clients)} ${verb('use')} ${list(used)}.${limit}`;
   const asks = others.length === 0 ? '' : `, and ${verb('ask')} ${list(others)} first`;
-  return `${list(code)} ${verb('call')} ${list(called)}${asks}.${limit}`;
+  return `${list(clients)} ${verb('call')} ${list(called)}${asks}.${limit}`;
 }
 
 /** @returns a sentence about the slots of a service, with a space before it; or nothing. */
@@ -171,7 +171,7 @@ function stateEnding(cast: StageCast): string {
   const { run, boxOf } = cast;
   const drivers = new Map<string, string>();
   for (const address of Object.keys(run.actors))
-    if (boxOf(address)?.tier === 'code' && !drivers.has(participantOf(address)))
+    if (boxOf(address)?.tier === 'client' && !drivers.has(participantOf(address)))
       drivers.set(participantOf(address), address);
   const deeds = [...drivers].flatMap(([who, address]) => {
     const last = stepsOf(run.trace, address).findLast(({ actor }) => actor === address);

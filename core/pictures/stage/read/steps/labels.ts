@@ -70,7 +70,7 @@ function plainLabel(cast: StageCast, transfer: Transfer): Label {
   if (isStoreAnswer(transfer)) return storeAnswerLabel(transfer);
   if (body.type === 'heard' || body.type === 'save') {
     const id = textOf(body, 'id') ?? body.type;
-    if (cast.boxOf(transfer.to)?.tier !== 'below' || transfer.request) return [id, 'value'];
+    if (cast.boxOf(transfer.to)?.tier !== 'resource' || transfer.request) return [id, 'value'];
     const clock = textOf(cast.run.actors[transfer.to]?.input, 'clock');
     const stamp = clock === undefined ? numberOf(body, 'replaces') : stampText(clock, body['stamp']);
     const noun = clock === undefined ? 'replaces' : 'stamp';

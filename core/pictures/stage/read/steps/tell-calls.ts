@@ -198,7 +198,7 @@ class CallTeller {
       return { text, focus: to, rank: starts ? 'routine' : 'plain', deeds: [{ who: undefined, does }], transfers };
     }
     const reaction = starts ? ', which starts work on it' : '';
-    const focus = boxOf(from)?.tier === 'code' ? from : to;
+    const focus = boxOf(from)?.tier === 'client' ? from : to;
     const deed = starts && boxOf(from)?.kind === 'crowd' ? verdictOf(this.#cast, to, 'accepts') : `calls ${name(to)}`;
     return telling(from, `${calls}${reaction}.`, deed, {
       transfers,
@@ -246,7 +246,7 @@ class CallTeller {
     }
     const fate = fateOf(name(from), error);
     if (isStream) {
-      const focus = error === undefined || this.#cast.boxOf(from)?.tier === 'code' ? from : to;
+      const focus = error === undefined || this.#cast.boxOf(from)?.tier === 'client' ? from : to;
       const told = { text: `a call ${fate}.`, focus, transfers };
       return this.#inStream(episode, told, outcomeOf(name(from), error), error === undefined ? 'routine' : 'plain');
     }
@@ -273,7 +273,7 @@ class CallTeller {
     const { name, run, boxOf } = this.#cast;
     const last = episode.sent.findLast((next) => next.isLocal && next !== answer && isAnswer(next));
     if (!last || this.#isStream(last.body) || this.#isUnwanted(episode, last)) return '';
-    if (boxOf(last.to)?.tier === 'code' && newStates(this.#cast, episode, last.to).length === 0) return '';
+    if (boxOf(last.to)?.tier === 'client' && newStates(this.#cast, episode, last.to).length === 0) return '';
     const value = answer ? undefined : textOf(last.body['outcome'], 'value');
     const result = errorIn(last.body) === undefined ? 'is told that it worked' : 'is told that it failed';
     return ` ${run.capitalize(name(last.to))} ${value === undefined ? result : `gets ${value}`}.`;

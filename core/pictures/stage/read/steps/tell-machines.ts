@@ -92,7 +92,7 @@ export function tellState(cast: StageCast, episode: Episode): Telling | undefine
   if (actor === undefined || steps.every(({ from, to }) => from === to)) return undefined;
   const box = cast.boxOf(actor);
   // A service's load and a stream's pace are told with their calls.
-  if (box?.tier === 'above' || cast.machineAt(actor) === 'arrivals') return undefined;
+  if (box?.tier === 'service' || cast.machineAt(actor) === 'arrivals') return undefined;
   const reaction = reactionOf(cast, episode, actor);
   const state = newStates(cast, episode, actor).at(-1);
   const does = reaction?.does ?? state?.word;

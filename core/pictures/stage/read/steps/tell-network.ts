@@ -35,7 +35,7 @@ function isBackground({ boxOf }: StageCast, transfer: Transfer): boolean {
 
 /** The one of a message's ends that runs code. */
 function clientOf({ boxOf }: StageCast, { from, to }: Transfer): string {
-  return boxOf(from)?.tier === 'code' || boxOf(to)?.kind === 'zookeeper' ? from : to;
+  return boxOf(from)?.tier === 'client' || boxOf(to)?.kind === 'zookeeper' ? from : to;
 }
 
 export function tellLoss(cast: StageCast, episode: Episode): Telling | undefined {

@@ -111,7 +111,7 @@ function tellWrite(cast: StageCast, transfer: Transfer, write: ReturnType<typeof
 function storeName({ name, boxOf, machineAt, addressesOf }: StageCast, address: string): string {
   const isPart = machineAt(address) === 'resource' && addressesOf('lockService').length > 1;
   const guard = isPart ? boxOf(machineOf(address)) : undefined;
-  return guard?.tier === 'above' ? `${name(address)} behind ${name(guard.id)}` : name(address);
+  return guard?.tier === 'service' ? `${name(address)} behind ${name(guard.id)}` : name(address);
 }
 
 /** A message that changes its receiver, by the effect that it has there. */
@@ -122,7 +122,7 @@ function tellChange(cast: StageCast, episode: Episode, transfer: Transfer): Tell
     telling(from, `${text}.`, does, {
       transfers: [transfer],
       lineAt: sent,
-      focus: cast.boxOf(from)?.tier === 'code' ? from : to,
+      focus: cast.boxOf(from)?.tier === 'client' ? from : to,
     });
   const isValue = body.type === 'heard' || body.type === 'save';
   const what = `“${isValue ? textOf(body, 'id') : label}”`;
@@ -136,7 +136,7 @@ function tellChange(cast: StageCast, episode: Episode, transfer: Transfer): Tell
   if (effectIn(episode, 'dropped'))
     return say(`${saves}, but the write is dropped: by its timestamp, it isn’t newer`, 'has a write dropped');
   if (effectIn(episode, 'refused')) return say(`${arrives}, but it is refused`, 'has a write refused');
-  if (isValue && !isCopy && cast.boxOf(from)?.tier === 'below')
+  if (isValue && !isCopy && cast.boxOf(from)?.tier === 'resource')
     return telling(to, `${other} reads ${what} from ${name}.`, `reads ${name}`, { transfers: [transfer] });
   const has = effectIn(episode, 'has')?.effect;
   const amount = numberOf(has, 'count') ?? textOf(has, 'value');
