@@ -29,7 +29,7 @@ const otherNames: Record<NameRead['kind'], string> = {
   type: 'drop expire kill pause turn flush flushed delivered exit start-of-run xstate after',
   // A machine's recorded values, an exercise's values, and the fields of pictures' own data.
   field:
-    'waiting customers today altered arrivedMs deed dueMs fill inProgress isError isReply owner panel participant party seq session',
+    'waiting customers today altered arrivedMs deed does dueMs fill inProgress isError isReply owner panel participant party seq session',
 };
 
 function unchecked(file: string, source: string): string[] {

@@ -1,7 +1,14 @@
 import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import { phoneWidth } from '../../../core/pictures/stage/paint/phone.ts';
-import { baseline, frameOf, inset, middleOf, type Scene, writeFitting } from '../../../core/pictures/stage/paint/scene.ts';
+import {
+  baseline,
+  frameOf,
+  inset,
+  middleOf,
+  type Scene,
+  writeFitting,
+} from '../../../core/pictures/stage/paint/scene.ts';
 import type { StageWorkerPool } from './data.ts';
 
 type Part = keyof StageWorkerPool['boxes'];

@@ -1,7 +1,15 @@
 import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import { drawLatencies } from '../../../core/pictures/stage/paint/parts/cache.ts';
-import { baseline, drawTag, frameOf, inset, middleOf, type Scene, writeFitting } from '../../../core/pictures/stage/paint/scene.ts';
+import {
+  baseline,
+  drawTag,
+  frameOf,
+  inset,
+  middleOf,
+  type Scene,
+  writeFitting,
+} from '../../../core/pictures/stage/paint/scene.ts';
 import { cachePartOf, isSkipping } from './bypass.ts';
 import {
   countBy,

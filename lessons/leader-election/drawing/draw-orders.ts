@@ -3,7 +3,15 @@ import { formatRoughDuration } from '../../../core/text/duration.ts';
 import { px } from '../../../core/pictures/shapes/shape.ts';
 import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import { ease, mix } from '../../../core/pictures/stage/paint/pen.ts';
-import { arrowhead, centreOf, drawTag, frameOf, middleOf, type Scene, tagWidth } from '../../../core/pictures/stage/paint/scene.ts';
+import {
+  arrowhead,
+  centreOf,
+  drawTag,
+  frameOf,
+  middleOf,
+  type Scene,
+  tagWidth,
+} from '../../../core/pictures/stage/paint/scene.ts';
 import { hasHappened } from '../../../core/pictures/stage/track.ts';
 import { type ElectionBoard, type PriceOrder, pricesIn, progressOf } from './data.ts';
 import { drawCut, isCut } from './draw-candidates.ts';

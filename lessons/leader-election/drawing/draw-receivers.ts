@@ -2,7 +2,15 @@
 import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import { markOf } from '../../../core/pictures/stage/paint/pen.ts';
-import { centreOf, clamp, drawTag, frameOf, inset, middleOf, type Scene } from '../../../core/pictures/stage/paint/scene.ts';
+import {
+  centreOf,
+  clamp,
+  drawTag,
+  frameOf,
+  inset,
+  middleOf,
+  type Scene,
+} from '../../../core/pictures/stage/paint/scene.ts';
 import type { PanelBox } from '../../../core/pictures/stage/stage.ts';
 import { hasHappened } from '../../../core/pictures/stage/track.ts';
 import { type ElectionBoard, type PriceOrder, pricesIn, type Restart } from './data.ts';

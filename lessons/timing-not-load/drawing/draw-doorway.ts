@@ -3,7 +3,15 @@ import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import { cross, type Point } from '../../../core/pictures/shapes/canvas.ts';
 import { drawCaption } from '../../../core/pictures/stage/paint/draw-caption.ts';
 import { polar } from '../../../core/pictures/stage/paint/pen.ts';
-import { baseline, centreOf, frameOf, inset, middleOf, type Scene, writeFitting } from '../../../core/pictures/stage/paint/scene.ts';
+import {
+  baseline,
+  centreOf,
+  frameOf,
+  inset,
+  middleOf,
+  type Scene,
+  writeFitting,
+} from '../../../core/pictures/stage/paint/scene.ts';
 import { valueAt } from '../../../core/pictures/stage/track.ts';
 import { doorwayId, type DoorwayLimit, hasLine, type StageDoorway } from './data.ts';
 import { wallParts } from './layout.ts';

@@ -2,7 +2,15 @@
 import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import { courseThrough, drawDot } from '../../../core/pictures/stage/paint/wires/draw-flights.ts';
 import { drawStrand } from '../../../core/pictures/stage/paint/wires/draw-wires.ts';
-import { arrowhead, baseline, centreOf, frameOf, middleOf, type Scene, writeFitting } from '../../../core/pictures/stage/paint/scene.ts';
+import {
+  arrowhead,
+  baseline,
+  centreOf,
+  frameOf,
+  middleOf,
+  type Scene,
+  writeFitting,
+} from '../../../core/pictures/stage/paint/scene.ts';
 import { screenMsOf } from '../../../core/pictures/stage/screen-clock.ts';
 import type { StageFlight } from '../../../core/pictures/stage/stage.ts';
 import { hasHappened } from '../../../core/pictures/stage/track.ts';
