@@ -84,7 +84,7 @@ function wrap(markdown: string, width: number, label = '', column = 0): string {
   const lines: string[] = [];
   for (const word of wordsOf(markdown)) {
     const last = lines.at(-1);
-    if (last !== undefined && column + last.length + 1 + word.length <= width) lines[lines.length - 1] += ` ${word}`;
+    if (last !== undefined && column + last.length + 1 + word.length <= width) lines.push(`${lines.pop()!} ${word}`);
     else lines.push(word);
   }
   const newLine = `\n${' '.repeat(column)}`;
