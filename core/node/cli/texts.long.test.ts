@@ -137,7 +137,7 @@ describe('a file that is not text gets a one-line error', () => {
   test.each([
     [['run', 'missing.txt'], 'cannot read missing.txt: there is no such file'],
     [['run', 'docs'], 'cannot read docs: it is a folder'],
-    [['run', 'docs/faults.md'], 'docs/faults.md is a page with sentences in it: use zootrope check docs/'],
+    [['run', 'docs/sentences/start.md'], 'start.md is a page with sentences in it: use zootrope check docs/'],
     [['run', 'LICENSE', '--full-size'], '--full-size applies only to lessons; a text runs as it is written'],
     [['run', 'LICENSE', '--set', 'callers=2'], '--set applies only to lessons; in a text, write it as a sentence'],
     [['check', 'README.md', '--seeds', 'many'], '--seeds takes a number of runs from 1 to 1000, not "many"'],
