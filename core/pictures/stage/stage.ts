@@ -61,7 +61,10 @@ export interface StageLock {
 }
 
 export type StageBox = ZooKeeperBox | PanelBox | CardBox | CrowdBox;
-/** Which column or row a box belongs to. Clients run the code that a run is about, and call the services. A `resource` is what is at stake: a store, or the people who wait for an answer. */
+/**
+ * Which column or row a box belongs to. Clients run the code that a run is about, and call the services. A `resource` is what
+ * is at stake: a store, or the people who wait for an answer.
+ */
 export type Tier = 'service' | 'client' | 'resource';
 
 interface BoxBase extends Heading {

@@ -12,7 +12,7 @@ import { throughputOf } from '../stage/read/boxes/services.ts';
 import { type Member, membersOf } from '../stage/read/cast.ts';
 import { Channel, derived, latest, openTrack, trackOf } from '../stage/read/open-tracks.ts';
 
-/** By machine and top-level state. A card's row follows the first of these machines that it runs. */
+/** The band that shows each top-level state of a machine. A card's row follows the first machine in this table that the card runs. */
 const bandsByMachine: Record<string, Record<string, StripBand>> = {
   breaker: {
     closed: { text: 'closed', tone: 'holds' },

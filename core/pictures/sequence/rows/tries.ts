@@ -10,13 +10,13 @@ import { largestLimit } from './wording.ts';
 
 /** One try of a call, as its caller sees it. */
 export interface CallTry {
-  /** From 1. Absent if the caller never tries again. */
+  /** Counted from 1. It is absent if the caller never tries again. */
   number: number | undefined;
   /** How many tries the caller allows itself, if it has a limit. */
   limit: number | undefined;
   /** The step at which the caller stopped waiting for the answer. */
   timeout: Step | undefined;
-  /** It has the idempotency key of the try before. */
+  /** Whether this attempt has the same idempotency key as the previous one. */
   repeatsKey: boolean;
   /** The caller's wait between the try before and this one. */
   wait: { from: Instant; to: Instant } | undefined;
@@ -60,7 +60,7 @@ function withoutIdleNumbers(tries: Map<Transfer, CallTry>): Map<Transfer, CallTr
   return tries;
 }
 
-/** By box and try. */
+/** @returns the step at which each attempt times out, keyed by its caller's box and the attempt's id. */
 function timeoutsOf({ run, boxOf, machineAt }: StageCast): Map<string, Step> {
   const timeouts = new Map<string, Step>();
   for (const step of stepsOf(run.trace)) {
@@ -77,7 +77,7 @@ function timeoutsOf({ run, boxOf, machineAt }: StageCast): Map<string, Step> {
   return timeouts;
 }
 
-/** By box. */
+/** @returns how many attempts each caller allows itself, keyed by its box. */
 function limitsOf({ run, addressesOf, boxOf }: StageCast): Map<string | undefined, number> {
   const retrying = (['retry', 'caller', 'hedge'] as const).flatMap((machine) => addressesOf(machine));
   return new Map(

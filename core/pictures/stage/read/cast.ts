@@ -26,7 +26,7 @@ export interface Cast extends Naming {
    * watches that a lock is made of.
    */
   omits?: readonly ('sessions' | 'patience' | 'recipe')[];
-  /** The machine whose state every card shows, in place of its most telling one. */
+  /** The machine whose state every card shows. By default, a card chooses the machine that says most about its process. */
   speaker?: MachineId;
   /** Pairs of participants, the caller first. By default, those whose actors name each other in their wires or inputs. */
   wires?: readonly (readonly [string, string])[];
@@ -74,7 +74,7 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   code?: readonly string[];
 }
 
-/** What only a finished run can tell the folds. */
+/** What the builders of boxes can know only when the run has finished. */
 export interface Hindsight {
   /** What a lane of the timeline shows. Its changes are placed at the steps of these actors. */
   spansOf: (lane: string, addresses: readonly string[]) => Track<Span | null>;
@@ -86,7 +86,7 @@ export interface Hindsight {
   watchEvents: Stream<WatchEvent> | undefined;
 }
 
-/** A machine of a box. */
+/** One of the machines that run in a box. */
 export interface Member {
   address: string;
   machine: MachineId;

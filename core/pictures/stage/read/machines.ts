@@ -80,7 +80,7 @@ function timersOf(feed: Feed, steps: Stream<Step>): NonNullable<Actor['timers']>
   return timers;
 }
 
-/** A chart drains only the timers that change a state. */
+/** A statechart shows a countdown only for the timers that change a state, so the others are dropped. */
 function withTellingTimers({ timers = {}, ...actor }: Actor, { moves }: StageMachine): Actor {
   const telling = Object.entries(timers).filter(
     ([id, track]) => track.length <= mostTimerChanges && moves.some(({ event }) => firedTimer(event) === id),

@@ -99,7 +99,7 @@ function znodeTruth(feed: Feed, cast: Cast, { address, input }: Member): Truth {
   });
 }
 
-/** Its grantor is the sender of its first grant. */
+/** Whether a client really holds its lock or lease according to the grantor, which is taken to be the sender of the client's first grant. */
 function grantorTruth(feed: Feed, cast: Cast, { address }: Member): Truth {
   const holders = new Map<string | undefined, string | null>();
   let grantor: string | undefined;

@@ -64,7 +64,10 @@ function firstInLine(feed: Feed, cast: Cast, path: string): Holder {
   });
 }
 
-/** For a lock whose holder no server records. @param znode a holder who dies keeps the lock as long as this exists. */
+/**
+ * Finds the holder from the clients' beliefs, for a lock whose holder no server records. A holder that dies keeps the
+ * lock for as long as `znode` exists.
+ */
 function trueBeliever(feed: Feed, cast: Cast, cards: readonly CardBox[], znode: string | undefined): Holder {
   const exists = trackOf(feed, treeOf(feed, cast), ({ path, life }) => (path === znode ? !life.to : undefined));
   const isRight = ({ status }: CardBox) => latest(status)?.belief !== undefined && !latest(status)?.isFalse;

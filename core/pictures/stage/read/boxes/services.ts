@@ -21,7 +21,7 @@ import { cancellationsOf, Workload } from './workload.ts';
 export const [mostSlots, mostJobs] = [24, 1000];
 /** With more jobs than this, a finished stage saves space on them. */
 const fewJobs = 40;
-/** So many slots only stand in for a service without a capacity, and aren't shown. */
+/** A scenario gives a service this many slots to mean that it has no limit, so they aren't shown. */
 const boundless = 100_000;
 
 /** A story's queues have this many places in every run, so that two runs can be compared. */
@@ -108,7 +108,10 @@ function countOf(feed: Feed, { steps }: Member, label: string, counts: (effect: 
 /** Leaves out a count that stays 0. */
 const ifCounted = (part: Count): Count[] => (part.count.length > 1 ? [part] : []);
 
-/** The calls that it holds, unless its workers show them. A finished stage counts its failures, and the answers that came in time. */
+/**
+ * Shows the calls that a service is working on, unless its workers already show them. A finished stage also counts the
+ * failures, and the answers that came in time.
+ */
 export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   // In a story, a cache shows what becomes of its lookups.
   if (cast.isStory && inputOf(cast.actors, 'cache')) return [];
@@ -134,7 +137,7 @@ export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): Stage
   ];
 }
 
-/** It is slow or flaky compared with how it began. */
+/** A service counts as slow or flaky when it is worse than it was at the start of the run. */
 export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Track<Status> {
   // A fault has the colour of what it causes, except in a finished run, where only the judge gives out those colours.
   const ailing = (text: string, symptom: string, live: Tone = 'harm', finished: Tone = 'doubtful'): Status => {

@@ -83,7 +83,7 @@ function javascriptCallerLoop({ retryMs, jitterCapMs, tries }: CallerInput): Lin
   ];
 }
 
-/** A limiter lets a caller pass, and the service has no room for it. */
+/** The line that asks a rate limiter. It is blamed if the limiter lets a caller pass and the service then refuses the call. */
 function limiterLine(program: Program): ListingLine {
   const quota = fieldOf(program.actors['limiter']?.input, 'quota') as Quota | undefined;
   const rate = quota && rateOf(quota);
@@ -128,7 +128,7 @@ export function pathFrom({ own, actors }: Program, start: string): { layers: Act
   return { layers, callee: address };
 }
 
-/** What a reader should know of between a line and the service that it calls. */
+/** The layers that a listing names when a call passes through them on its way to a service. */
 const namedLayers: Readonly<Record<string, string>> = {
   breaker: 'breaker',
   bulkhead: 'bulkhead',

@@ -1,4 +1,7 @@
-/** What a listing is made from and made of. The other files of this folder have the listings, by capability. */
+/**
+ * The types and helpers for writing a listing, which is the code that a box shows for its machines. The other files of
+ * this folder have the listings.
+ */
 
 import { type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
 import type { Status } from '../../stage.ts';
@@ -12,7 +15,7 @@ import type { Cast } from '../cast.ts';
 import { picked } from '../open-tracks.ts';
 import type { Run } from '../run.ts';
 
-/** A cast, with what its code is worded from. */
+/** A cast, together with the facts of the run on which the wording of its listings depends. */
 export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'settings' | 'language'>;
 
 /** The machines behind one box. */
@@ -42,7 +45,7 @@ export interface ListingLine {
    * @param recorded the latest of each value that the machine records.
    */
   when?: (step: Step, moves: number, recorded: Step['values']) => boolean;
-  /** The value beside it, at each record that changes it. */
+  /** The value that is shown beside the line, at each record that changes the value. */
   values?: LineValues;
   /** Looks for the harm that a known flaw of this line does. */
   flaw?: () => Blame | undefined;
@@ -64,7 +67,7 @@ export interface Blame {
   note: string;
 }
 
-/** A line that only some inputs have is `false` for the others. */
+/** An entry is `false` where the machine's input leaves that line out. */
 export type Lines = readonly (ListingLine | false)[];
 
 /** @returns the steps of the program's first actor that runs this machine. */

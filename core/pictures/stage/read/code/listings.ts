@@ -86,7 +86,7 @@ export function programCode(program: Program): ProgramCode | undefined {
   return { main, lines };
 }
 
-/** Whether a machine only serves to run a text, whose author wrote nothing that its code would stand for. */
+/** Whether a machine is only there to drive a scenario. The scenario's author didn't ask for such a machine, so its code isn't listed. */
 function isScaffolding({ own, trace }: Program, machine: MachineId): boolean {
   if (trace.header.lesson !== 'text') return false;
   if (machine === 'retry') return inputOf(own, machine)?.totalCalls === 1;

@@ -45,7 +45,7 @@ function lockName({ actors }: Program, address: string): string {
   return (numberOf(input, 'permits') ?? 1) > 1 ? 'semaphore' : identifier(address);
 }
 
-/** Such a lease is used as a plain lock, and given back long before it runs out. */
+/** A lease that is never renewed is used as a plain lock, and is given back long before it runs out. */
 function isNeverRenewed(input: unknown): boolean {
   return fieldOf(input, 'renewMs') === Infinity;
 }

@@ -21,7 +21,7 @@ function targetOf(requests: readonly OwnRequest[]): string {
   return other === undefined ? excerpt(only, 26) : 'requests';
 }
 
-/** For a crowd. */
+/** The listing of a crowd of callers that run somebody's own code. */
 export function relayCode({ trace }: Program): Lines {
   return [
     { text: targetOf([...ownRequestsOf(trace).values()]), at: states('relay', 'calling') },

@@ -92,7 +92,7 @@ export function clockCode(program: Program): Lines {
   ];
 }
 
-/** Wall clocks that are closer together than this are kept so on purpose. Of others, the code knows nothing. */
+/** Wall clocks that differ by less than this count as synchronized, and only then does the listing mention their accuracy. */
 const synchronizedMs = 1000;
 
 /** @returns a comment with how far apart the run's wall clocks are, if they are synchronized. */

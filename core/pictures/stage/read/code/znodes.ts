@@ -224,7 +224,7 @@ const replacing = {
   ],
 };
 
-/** What the code does if the znode exists already. Without a handler, it takes the znode for its own. */
+/** What the code does if the znode exists already. Without a handler, the code assumes that the znode is its own. */
 const existsHandlers: Partial<Record<RegistrarInput['strategy'], { python: string; js: Lines }>> = {
   replacing,
   replacingEverySession: replacing,

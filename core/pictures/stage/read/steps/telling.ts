@@ -38,9 +38,9 @@ export type Doing = string | Omit<Deed, 'who'>;
 
 /** What there is to say about an episode, should it become a step. */
 export interface Telling {
-  /** Without its first capital, which depends on the name that it begins with. */
+  /** The sentence, whose first letter is not yet a capital, because some names stay in lower case. */
   text: string;
-  /** An address in the box to look at. */
+  /** An address in the box that the step highlights. */
   focus: string;
   rank: TellingRank;
   /** Tellings with the same first deed repeat each other. */
@@ -54,7 +54,7 @@ export interface Telling {
   lineAt?: Instant;
 }
 
-/** Knows some kinds of episode. It sees all that no teller before it has told, in order. */
+/** Puts some kinds of episode into words. A teller is given, in order, every episode that no earlier teller has put into words. */
 export type Teller = (episode: Episode) => Telling | undefined;
 
 export function telling(who: string, text: string, doing: Doing, more?: Partial<Telling>): Telling {
@@ -62,7 +62,7 @@ export function telling(who: string, text: string, doing: Doing, more?: Partial<
   return { text, focus: who, rank: 'plain', deeds: [deed], transfers: [], ...more };
 }
 
-/** An episode that is known, and not worth a step. */
+/** What a teller returns for an episode that it recognises, but that is not worth a step. */
 export const untold: Telling = { text: '', focus: '', rank: 'silent', deeds: [], transfers: [] };
 
 /** @returns a message, after its request if it has one. */

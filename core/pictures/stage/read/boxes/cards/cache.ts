@@ -38,7 +38,7 @@ function isFromSource({ event }: Step): boolean {
   return event.type === 'settled' && String(event['call']).endsWith('.2');
 }
 
-/** A cache that keeps no window of its own is drawn with that of the published one. */
+/** If a cache keeps no window of latencies, the picture uses the window of `cacheAsWritten`. */
 function latenciesOf(feed: Feed, { input, steps }: Member): Pick<StageCache, 'latencies' | 'windowSize' | 'bypass'> {
   const { rules, store, warm } = input as CacheInput;
   const bypass = rules.bypass ?? cacheAsWritten.bypass!;

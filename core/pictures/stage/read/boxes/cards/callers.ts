@@ -36,7 +36,7 @@ interface Caller {
   status?: Track<Status>;
 }
 
-/** It has one part for the card's own work, and one for its breaker. */
+/** A caller's card has one part for its threads or its retries, and one for its breaker. */
 export function callerOf(feed: Feed, cast: Cast, members: readonly Member[]): Caller {
   const running = (...ids: MachineId[]) => members.filter(({ machine }) => ids.includes(machine));
   const [[pool], [breaker], [timeout]] = [running('bulkhead'), running('breaker'), running('callTimeout')];
@@ -154,7 +154,10 @@ function retriesOf(feed: Feed, cast: Cast, copies: readonly Member[]): Caller {
 
 const sleepers: readonly MachineId[] = ['retry', 'caller', 'taskSeeker', 'poller'];
 
-/** A `caller` also takes locks and permits, which its place shows, so only its sleeps are followed. */
+/**
+ * Follows the attempts of each member of a crowd. For machines other than `retry` only the sleeps are followed, since a
+ * member's line in the listing shows the rest.
+ */
 export function crowdTries(feed: Feed, cast: Cast, participants: readonly string[]): Pick<CrowdBox, 'tries' | 'fates'> {
   const members = membersOf(feed, cast, participants).filter(({ machine }) => sleepers.includes(machine));
   const askers = membersOf(feed, cast, participants).filter(({ machine }) => machine === 'asker');

@@ -108,7 +108,7 @@ function statusOf(
   return kind === 'breaker' && cast.isStory ? breakerStatus(feed, cast, status) : status;
 }
 
-/** A closed breaker looks healthy, even once the judge has found that it should have opened. */
+/** A closed breaker normally looks healthy, so its status is replaced once the judge finds that it should have opened. */
 function breakerStatus(feed: Feed, cast: Cast, status: Track<Status>): Track<Status> {
   const missed: Status = { text: 'misses the outage', short: 'still closed', tone: 'harm' };
   const isLate = trackOf(feed, harmsOf(feed, cast), ({ kind }) => kind === 'too-late');

@@ -15,7 +15,7 @@ import type { BoxRole } from '../../roles.ts';
 import { herdOf } from './herd.ts';
 import { growthBy, treeOf } from './tree.ts';
 
-/** @returns nothing unless the workers are a crowd. */
+/** @returns an empty object unless the workers are drawn as a crowd. */
 export function poolIn(feed: Feed, cast: Cast, roles: readonly BoxRole[]): Pick<ZooKeeperBox, 'pool'> {
   const path = inputOf(cast.actors, 'taskSeeker')?.path;
   const crowd = roles.find(({ kind }) => kind === 'crowd');

@@ -18,7 +18,7 @@ import { flakyServiceParts, healthOf, limiterParts, semaphoreParts, serverParts 
 import { machineStatusOf } from '../states.ts';
 import { keyParts, resourceParts, stockParts } from '../stores.ts';
 
-/** By machine. A machine without a row shows nothing. */
+/** What each machine shows in a panel. A machine without a row shows nothing. */
 const partsByMachine: ByMachine<PartBuilder> = {
   model: serverParts,
   workerQueue: serverParts,
