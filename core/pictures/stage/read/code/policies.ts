@@ -87,7 +87,7 @@ function checkingLines(program: Program): Lines {
 }
 
 function claimingLines(program: Program): Lines {
-  const leaseMs = inputOf(program.own, 'idempotency')?.leaseMs!;
+  const leaseMs = inputOf(program.own, 'idempotency')!.leaseMs;
   const at = states('idempotency', 'recorded', 'unrecorded');
   return [
     {

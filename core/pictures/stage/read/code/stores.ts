@@ -65,7 +65,7 @@ export function clockCode(program: Program): Lines {
     onRead,
     stamp,
   } = logicalClocks[clock] ?? { stamp: `stamp = now()${accuracyComment(program)}` };
-  const maxOffsetMs = inputOf(program.own, 'clock')?.rules?.maxOffsetMs;
+  const maxOffsetMs = inputOf(program.own, 'clock')?.rules.maxOffsetMs;
   const at = states('clock', 'running');
   const stamps = valuesIn(program, 'clock', (step) =>
     emits(step, 'post') ? stampText(clock, step.effects[0]!['stamp']) : undefined,
