@@ -37,7 +37,8 @@ export function entryOf(symbol: ts.Symbol, reference: Reference): string {
   const type = typeOf(symbol);
   const members = type.isUnion() ? [] : membersOf(type);
   const isType = (symbol.flags & ts.SymbolFlags.Type) !== 0;
-  const isListed = members.some((member) => isType || isDocumented(member));
+  const isOfKnownType = !isType && entryTest(reference)(type.aliasSymbol ?? type.symbol);
+  const isListed = !isOfKnownType && members.some((member) => isType || isDocumented(member));
   const isCalled = !isType && callDeclarationsOf(symbol).length > 0;
   const signature = isListed && !isCalled ? '' : signatureOf(symbol, entryTest(reference));
   const { parameters, sentences, examples } = tagsOf(symbol, reference);
