@@ -1,4 +1,5 @@
 /** Imports a user's module, which may be TypeScript. */
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 export interface ImportedModule {
@@ -8,10 +9,11 @@ export interface ImportedModule {
 }
 
 export async function importModule(file: string): Promise<ImportedModule> {
-  if (/\.[cm]?tsx?$/.test(file)) return importTypeScript(file);
+  if (/\.[cm]?tsx?$/.test(file)) return importTypeScript(resolve(file));
   return { exports: (await import(pathToFileURL(file).href)) as ImportedModule['exports'] };
 }
 
+/** @param file an absolute path. */
 async function importTypeScript(file: string): Promise<ImportedModule> {
   const { createJiti } = await import('jiti');
   // Its cache would write into the user's project.

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
@@ -12,7 +12,7 @@ const [wanted, other] = [config('Wanted'), config('Other')];
 
 function figure(name: string, code: string, ...flags: string[]) {
   writeFileSync(join(folder, name.split('#')[0]!), code);
-  return callZootrope('figure', '--machine', join(folder, name), ...flags);
+  return callZootrope('figure', '--machine', relative('', join(folder, name)), ...flags);
 }
 
 test.each([
