@@ -1,7 +1,8 @@
-/** Parses a page of the manual. docs/contributing/manual.md explains the words after a fence's language. */
+/** Parses a page of the manual. core/RECIPES.md explains the words after a fence's language. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Marked, type MarkedToken } from 'marked';
+import { globSync } from 'tinyglobby';
 import { manualFiles } from '../../web/build/manual/contents.ts';
 import { headingIds } from '../../web/build/manual/tokens.ts';
 
@@ -34,11 +35,15 @@ export interface Page {
   images: string[];
   /** The text of each HTML comment. */
   comments: string[];
-  /** Those of headings, as GitHub makes them, and of `<a id>`. */
+  /** Those of its headings, as GitHub makes them. */
   anchors: string[];
 }
 
-export const pageFiles = (): string[] => manualFiles(root);
+/** The manual, and the contributors' pages beside the code. */
+export const pageFiles = (): string[] => [
+  ...manualFiles(root),
+  ...globSync('{core,e2e,lessons}/[A-Z]*.md', { cwd: root }),
+];
 
 export function readPage(file: string, markdown = readFileSync(join(root, file), 'utf8')): Page {
   const sections: Section[] = [{ depth: 0, heading: '', blocks: [] }];
@@ -61,10 +66,8 @@ export function readPage(file: string, markdown = readFileSync(join(root, file),
     const token = anyToken as MarkedToken;
     if (token.type === 'link') page.links.push(token.href);
     if (token.type === 'image') page.images.push(token.href);
-    if (token.type === 'html') {
+    if (token.type === 'html')
       page.comments.push(...Array.from(token.text.matchAll(/<!--(.*?)-->/gs), ([, text]) => text!.trim()));
-      page.anchors.push(...(token.text.match(/(?<=<a id=")[^"]+/g) ?? []));
-    }
     if (token.type === 'heading') sections.push({ depth: token.depth, heading: token.text, blocks: [] });
     if (token.type === 'code') {
       const [opening = '', ...rest] = token.raw.trim().split('\n');

@@ -24,7 +24,7 @@ test('in a copy of the repository, a new lesson with the guide’s edits passes 
     writeFileSync(join(copy, file), read(file).replace(before, `${added}\n${before}`));
   const question = "Two leaders. Who doesn't win $1?";
   await run('scripts/new-lesson.ts', 'split-brain', question);
-  const guide = read('docs/writing-a-lesson/remedies.md');
+  const guide = read('lessons/README.md');
   edit('lessons/split-brain/story.md', '## What to take', /^::: remedies:[^`]+/m.exec(guide)![0]);
   edit('lessons/split-brain/lesson.ts', 'retry: {', /^patient: .*/m.exec(guide)![0]);
   edit('lessons/split-brain/lesson.ts', 'calm:', /^danger: .*/m.exec(guide)![0]);

@@ -24,13 +24,13 @@ export interface SearchEntry {
 /** A page of the manual, for the manual's search. */
 export interface SearchedPage {
   href: string;
-  /** What the sidebar calls the topic that it belongs to. */
+  /** The title of its part of the manual. */
   topic: string;
   keywords: string;
   /** The stems of what links to it say, and of what people ask it. */
   otherWords: string;
-  /** A `project` page is about Zootrope itself, and an `internal` one is for those who work on it. */
-  kind: 'guide' | 'reference' | 'project' | 'internal';
+  /** A `project` page is about Zootrope itself. */
+  kind: 'guide' | 'reference' | 'project';
   /** The first is the top of the page: its title, and no id. */
   sections: SearchedSection[];
 }

@@ -20,7 +20,7 @@ export function createNameSearch(pages: readonly SearchedPage[]): (query: string
   const places = pages.flatMap((page) => page.sections.map((section) => ({ page, section })));
   const reference = places.filter(({ page }) => page.kind === 'reference');
   const tops = pages
-    .filter(({ kind, sections }) => kind !== 'internal' && !isCodeLike(sections[0]![1]))
+    .filter(({ sections }) => !isCodeLike(sections[0]![1]))
     .map((page) => {
       const section = page.sections[0]!;
       return { page, section, phrases: [section[1], ...page.keywords.split(',')].map(phraseOf) };

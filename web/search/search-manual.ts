@@ -9,7 +9,6 @@ const kindWeights: Readonly<Record<SearchedPage['kind'], number>> = {
   guide: 1,
   reference: 0.75,
   project: 0.85,
-  internal: 0.55,
 };
 /** How many times a word counts, by where it is. In a section's text, it counts once. */
 const counts = { title: 10, keywords: 4, heading: 2, intro: 3, otherWords: 4, topic: 1 };

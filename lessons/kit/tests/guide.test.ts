@@ -1,21 +1,20 @@
-/** Keeps the pages of docs/writing-a-lesson true. `e2e/scripts/new-lesson.long.test.ts` follows their steps. */
-import { readdirSync, readFileSync } from 'node:fs';
+/** Keeps lessons/README.md and FORMAT.md true. `e2e/scripts/new-lesson.long.test.ts` follows their steps. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { commonEvents } from '../story/events.ts';
 import { legendMarks } from '../story/links.ts';
 import { beatKinds } from '../story/markdown.ts';
 
 const read = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
-const folder = 'docs/writing-a-lesson';
-const pages = readdirSync(new URL(`../../../${folder}`, import.meta.url));
-const guide = pages.map((page) => read(`${folder}/${page}`)).join('\n');
+const guide = read('lessons/README.md') + read('lessons/FORMAT.md');
 const squeezed = (text: string) => text.replace(/\s/g, '');
 
 test.each([
-  ['syntax.md', 'story.md'],
-  ['run.md', 'lesson.ts'],
-])('the code in %s is in the template’s %s', (page, file) => {
-  const blocks = [...read(`${folder}/${page}`).matchAll(/```\w.*([^]+?)```/g)].map(([, code]) => squeezed(code!));
+  ['The syntax of a story', 'story.md'],
+  ['Describe the run', 'lesson.ts'],
+])('the code under “%s” is in the template’s %s', (heading, file) => {
+  const section = guide.split(/^## /m).find((text) => text.startsWith(heading))!;
+  const blocks = [...section.matchAll(/```\w.*([^]+?)```/g)].map(([, code]) => squeezed(code!));
   expect(blocks).not.toEqual([]);
   for (const block of blocks) expect(squeezed(read(`lessons/kit/fixtures/template/${file}`))).toContain(block);
 });

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { inReadingOrder, manualPages, partsOf, type ManualTopic } from './contents.ts';
+import { manualPages, partsOf } from './contents.ts';
 import { manualTargets } from './manual-pages.ts';
 
 function repositoryWith(files: Record<string, string>): string {
@@ -15,23 +15,20 @@ function repositoryWith(files: Record<string, string>): string {
   return root;
 }
 
-const outline = ({ page, label, guides }: ManualTopic): unknown[] => [page.name, label, ...guides.map(outline)];
-
-test('the table of contents orders the topics, and each topic orders its guides', () => {
+test('the lists of the table of contents put the pages into parts', () => {
   const root = repositoryWith({
-    'docs/README.md': '## Use\n\n- [Tests](testing.md): see [more](../CHANGELOG.md)\n- [Help](../CONTRIBUTING.md)',
-    'docs/testing.md': '[z](testing/z.md#top), [help](contributing/help.md), [a](testing/a.md), [z](testing/z.md)',
-    'docs/testing/a.md': '# Do `a`',
-    'docs/testing/z.md': '# Do z',
-    'CONTRIBUTING.md': '[help](docs/contributing/help.md)',
-    'docs/contributing/help.md': '# Lend a hand',
+    'docs/README.md':
+      'See [a](test/a.md).\n\n## Use\n\n- [Last](test/z.md), [first](test/a.md)\n\n## Help\n\n- [Again](test/z.md)\n- [Join](../CONTRIBUTING.md)',
+    'docs/test/a.md': '# Do a',
+    'docs/test/z.md': '# Do z',
   });
-  const [, use] = partsOf(manualPages(root));
-  expect([use?.title, ...use!.topics.map(outline)]).toEqual([
-    'Use',
-    ['manual-testing', 'Tests', ['manual-testing-z', 'Do z'], ['manual-testing-a', 'Do a']],
-    ['manual-contributing', 'Help', ['manual-contributing-help', 'Lend a hand']],
-  ]);
+  const parts = partsOf(manualPages(root)).slice(1);
+  expect(parts.map(({ title, items }) => [title, ...items.map(({ page, label }) => `${page.name}: ${label}`)])).toEqual(
+    [
+      ['Use', 'manual-test-z: Last', 'manual-test-a: first'],
+      ['Help', 'manual-contributing: Join'],
+    ],
+  );
 });
 
 test('pictures are found from the pages, and keep their folders apart', () => {
@@ -41,15 +38,13 @@ test('pictures are found from the pages, and keep their folders apart', () => {
 });
 
 test('two pages with one address stop the build', () => {
-  const root = repositoryWith({ 'docs/testing-calls.md': '', 'docs/testing/calls.md': '' });
-  expect(() => manualTargets(root)).toThrow(
-    'docs/testing-calls.md and docs/testing/calls.md would both be manual-testing-calls.html',
-  );
+  const root = repositoryWith({ 'docs/a-b.md': '', 'docs/a/b.md': '' });
+  expect(() => manualTargets(root)).toThrow('docs/a-b.md and docs/a/b.md would both be manual-a-b.html');
 });
 
-test('every page is listed in docs/README.md, or linked from the overview of its folder', () => {
+test('every page is listed in docs/README.md', () => {
   const pages = manualPages(join(import.meta.dirname, '../../..'));
-  const listed = inReadingOrder(partsOf(pages).flatMap(({ topics }) => topics)).map(({ page }) => page);
+  const listed = partsOf(pages).flatMap(({ items }) => items.map(({ page }) => page));
   expect(pages.filter((page) => !listed.includes(page)).map(({ file }) => file)).toEqual([]);
 });
 

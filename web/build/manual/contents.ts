@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import type { MarkedToken, Token, Tokens } from 'marked';
+import type { MarkedToken } from 'marked';
 import { globSync } from 'tinyglobby';
 import { allTokens, plainText, tokensOf } from './tokens.ts';
 
@@ -16,19 +16,11 @@ export interface ManualPage {
   lead: string;
 }
 
-/** A page in its place in the manual. */
-export interface ManualTopic {
-  page: ManualPage;
-  /** What the sidebar calls it. */
-  label: string;
-  /** The pages of its folder, in the order in which it first links to them. */
-  guides: ManualTopic[];
-}
-
 export interface Part {
   /** Its heading in the table of contents. The pages before the first heading have none. */
   title?: string;
-  topics: ManualTopic[];
+  /** A label is what the table of contents and the sidebar call the page. */
+  items: { page: ManualPage; label: string }[];
 }
 
 const contentsFile = 'docs/README.md';
@@ -39,7 +31,7 @@ export function manualFiles(root: string): string[] {
   return ['README.md', ...docs, 'CONTRIBUTING.md', 'CHANGELOG.md'];
 }
 
-/** @returns the site's name for a file: `docs/testing/replicas.md` is `manual-testing-replicas.md`. */
+/** @returns the site's name for a file: `docs/test/replicas.md` is `manual-test-replicas.md`. */
 export const flatName = (file: string): string =>
   `manual-${file.replace(/^docs\//, '').replaceAll('/', '-')}`.toLowerCase();
 
@@ -68,32 +60,23 @@ export function linkTarget(file: string, href: string): { path: string; hash: st
   return { path: posix.join(posix.dirname(file), relative).replace(/\/$/, ''), hash };
 }
 
-/** @returns the pages in the order of the table of contents, where each list item begins with the link to a page. */
+/** @returns the pages in the order of the table of contents, which has a heading for each part and a link to each page. */
 export function partsOf(pages: readonly ManualPage[]): Part[] {
-  const byFile = new Map(pages.map((page) => [page.file, page]));
-  const placed = new Set<ManualPage>();
+  const unplaced = new Map(pages.map((page) => [page.file, page]));
 
-  function place(file: string, label?: string): ManualTopic[] {
-    const page = byFile.get(file);
-    if (!page || placed.has(page)) return [];
-    placed.add(page);
-    const linked = linksIn(tokensOf(page.markdown)).map(({ href }) => linkTarget(file, href).path);
-    const own = linked.filter((path) => path.startsWith('docs/') && flatName(posix.dirname(path)) === page.name);
-    return [{ page, label: label ?? page.title, guides: own.flatMap((path) => place(path)) }];
+  function place(file: string, label?: string): Part['items'] {
+    const page = unplaced.get(file);
+    unplaced.delete(file);
+    return page ? [{ page, label: label ?? page.title }] : [];
   }
 
-  const parts: Part[] = [{ topics: [...place('README.md'), ...place(contentsFile, 'Contents')] }];
-  for (const token of allTokens(tokensOf(byFile.get(contentsFile)?.markdown ?? ''))) {
-    if (token.type === 'heading' && token.depth === 2) parts.push({ title: plainText(token), topics: [] });
-    const [link] = token.type === 'list_item' ? linksIn(token.tokens) : [];
-    if (link) parts.at(-1)!.topics.push(...place(linkTarget(contentsFile, link.href).path, plainText(link)));
+  const contents = unplaced.get(contentsFile)?.markdown ?? '';
+  const parts: Part[] = [{ items: [...place('README.md'), ...place(contentsFile, 'Contents')] }];
+  for (const token of tokensOf(contents) as MarkedToken[]) {
+    if (token.type === 'heading' && token.depth === 2) parts.push({ title: plainText(token), items: [] });
+    const links = token.type === 'list' ? allTokens([token]).filter((inner) => inner.type === 'link') : [];
+    for (const link of links)
+      parts.at(-1)!.items.push(...place(linkTarget(contentsFile, link.href).path, plainText(link)));
   }
-  return parts.filter(({ topics }) => topics.length > 0);
+  return parts.filter(({ items }) => items.length > 0);
 }
-
-const linksIn = (tokens: readonly Token[]): Tokens.Link[] =>
-  allTokens(tokens).filter((token: MarkedToken) => token.type === 'link');
-
-/** @returns the topics, each followed by its guides. */
-export const inReadingOrder = (topics: readonly ManualTopic[]): ManualTopic[] =>
-  topics.flatMap((topic) => [topic, ...inReadingOrder(topic.guides)]);

@@ -13,31 +13,10 @@ import { examplePages } from './examples.ts';
 import { manualHtml, scrolling } from './manual-html.ts';
 import { navigationOf } from './navigation.ts';
 import { pictureName, picturesOf } from './pictures.ts';
+import { forwardingScript, redirectPage, redirects } from './redirects.ts';
 import type { Knob } from '../../../lessons/kit/knobs.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { lessonFigures } from '../figures.ts';
-
-/** Released pages that were merged into another, and where each redirects. A link's own anchor replaces the one given here. */
-const mergedPages: Readonly<Record<string, string>> = {
-  'manual-breaking': 'manual-command-line',
-  'manual-client-fault-test': 'manual-client#how-it-is-tested',
-  'manual-embedding-style-the-element': 'manual-embedding-element#style-the-element',
-  'manual-exercises': 'manual-lessons',
-  'manual-explore': 'manual-lessons',
-  'manual-fidelity-http-clients': 'manual-fidelity#http-clients',
-  'manual-fidelity-store': 'manual-fidelity#a-designs-store',
-  'manual-figures': 'manual-embedding',
-  'manual-promises-xstate': 'manual-promises#your-copy-of-xstate',
-  'manual-writing-a-lesson-beats': 'manual-writing-a-lesson-syntax#figures',
-  'manual-writing-a-lesson-list-items': 'manual-writing-a-lesson-syntax#list-items',
-  'manual-real-zookeeper-clean-up': 'manual-real-zookeeper-shared-ensemble#clean-up-after-a-run',
-  'manual-real-zookeeper-not-tested': 'manual-verdicts#not-tested-on-a-real-zookeeper',
-  'manual-sentences-not-tested': 'manual-verdicts#not-tested-in-sentences',
-  'manual-systems': 'manual-machines',
-  'manual-testing-calls-not-tested': 'manual-verdicts#not-tested-in-trycalls',
-  'manual-testing-ensemble-per-test': 'manual-testing-parallel#give-each-test-its-own-ensemble',
-  'manual-writing': 'manual-lessons',
-};
 
 /**
  * Puts the README on the site as `manual.html`, and `docs/FOLDER/NAME.md` as `manual-FOLDER-NAME.html`.
@@ -48,7 +27,10 @@ const mergedPages: Readonly<Record<string, string>> = {
 export function manualTargets(root: string): Targets {
   const pages = manualPages(root);
   const files = distinct([
-    ...[...pages, ...examplePages(root)].flatMap((page) => pageTargets(root, page)),
+    ...[...pages, ...examplePages(root)].map((page) => pageTarget(root, page)),
+    ...Object.keys(redirects)
+      .filter((name) => redirects[name]![''])
+      .map((name): Source => ['redirects.json', `${name}.html`, { kind: 'file', make: () => redirectPage(name) }]),
     ...picturesOf(pages).map((path): Source => [
       path,
       pictureName(path),
@@ -70,25 +52,9 @@ function distinct(sources: readonly Source[]): Targets {
   });
 }
 
-function pageTargets(root: string, page: ManualPage): Source[] {
-  const { file, name, markdown } = page;
+function pageTarget(root: string, { file, name, markdown }: ManualPage): Source {
   const needs = markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(({ id }) => `embed/${id}.js`) : [];
-  return [[file, `${name}.html`, { kind: 'page', needs, make: () => manualPage(root, name) }], ...redirectsTo(page)];
-}
-
-function redirectsTo(page: ManualPage): Source[] {
-  return Object.entries(mergedPages).flatMap(([former, place]): Source[] => {
-    const [name, hash = ''] = place.split(/(?=#)/);
-    if (name !== page.name) return [];
-    return [[page.file, `${former}.html`, { kind: 'file', make: () => redirectHtml(page, hash) }]];
-  });
-}
-
-function redirectHtml({ href, title }: ManualPage, hash: string): string {
-  return markup`<!doctype html><html lang="en"><meta charset="utf-8"><title>${title}</title>
-    <script>location.replace('${href}' + location.search + (location.hash || '${hash}'))</script>
-    <noscript><meta http-equiv="refresh" content="0;url=${href}${hash}"></noscript>
-    <a href="${href}${hash}">${title}</a></html>`.html;
+  return [file, `${name}.html`, { kind: 'page', needs, make: () => manualPage(root, name) }];
 }
 
 const listOfBeats = 'beats and knobs';
@@ -113,7 +79,7 @@ async function manualPage(root: string, name: string): Promise<PageParts> {
     },
   });
   const head = headTags({ name, title: `${title} · Zootrope`, heading: title, description: lead, picture: 'index' });
-  return { head, article: trusted(article), ...navigationOf(page, partsOf(pages)) };
+  return { head: [head, forwardingScript(name)], article: trusted(article), ...navigationOf(page, partsOf(pages)) };
 }
 
 const liveFigure =

@@ -2,7 +2,7 @@ import type { MarkedToken, Token, Tokens } from 'marked';
 import { manualTermsIn } from '../../search/manual-terms.ts';
 import type { SearchedPage, SearchedSection, SearchEntry } from '../search-entry.ts';
 import { askedAs } from './asked-as.ts';
-import { inReadingOrder, linkTarget, type ManualPage, manualPages, partsOf } from './contents.ts';
+import { linkTarget, type ManualPage, manualPages, partsOf } from './contents.ts';
 import { allTokens, headingIds, plainText, tokensOf } from './tokens.ts';
 
 /** Phrases that name a page. They also rank it among the lessons. */
@@ -28,31 +28,26 @@ const keywords: Readonly<Record<string, string>> = {
     request hangs, response body stalls, stream cut, socket hang up, connection reset or refused, Retry-After header`,
 };
 
-/** @returns an entry for each topic, to rank among the lessons. It stands for its guides too. @param root the repository. */
+/** @returns an entry for each guide, to rank among the lessons. @param root the repository. */
 export function guideEntries(root: string): SearchEntry[] {
-  const topics = partsOf(manualPages(root)).flatMap(({ topics }) => topics);
-  const withKeywords = inReadingOrder(topics).filter(({ page }) => page.name in keywords);
-  // The reference is found by its sections.
-  return [...new Set([...topics, ...withKeywords])]
-    .filter(({ page }) => !isReference(page) && page.name !== 'manual-contents')
-    .map((topic) => {
-      const { name, title, href, lead, markdown } = topic.page;
-      const [, ...guides] = inReadingOrder([topic]);
-      const headings = [...headingIds(markdown).keys()].slice(1).map(plainText);
-      return {
+  return partsOf(manualPages(root)).flatMap(({ items }) =>
+    items
+      // The others are found by the manual's own search.
+      .filter(({ page }, at) => page.name in keywords || (at === 0 && !isReference(page)))
+      .map(({ page: { name, title, href, lead, markdown } }) => ({
         kind: 'guide',
         title,
         place: 'Manual',
         href,
         keywords: keywords[name] ?? '',
-        area: name === 'manual-testing-calls' ? 'http' : undefined,
-        subjects: [...headings, ...guides.map(({ label }) => label)].join('\n'),
+        area: name === 'manual-test-http' ? 'http' : undefined,
+        subjects: [...headingIds(markdown).keys()].slice(1).map(plainText).join('\n'),
         text: [lead, ...repeatedWords(markdown)].join(' '),
-      };
-    });
+      })),
+  );
 }
 
-const isReference = ({ file }: ManualPage): boolean => file.startsWith('docs/reference/');
+const isReference = ({ file }: ManualPage): boolean => /^docs\/(api\/|commands|faults|embed\/element)/.test(file);
 
 /** What a page is about, it says more than once. */
 function repeatedWords(markdown: string): string[] {
@@ -66,25 +61,17 @@ export function searchedPages(root: string): SearchedPage[] {
   const parts = partsOf(pages);
   const linkTexts = linkTextsOf(pages);
   return parts.flatMap((part) =>
-    part.topics.flatMap((topic) =>
-      inReadingOrder([topic])
-        .filter(({ page }) => page.name !== 'manual-contents')
-        .map(({ page }) => ({
-          href: page.href,
-          topic: topic.label,
-          keywords: keywords[page.name] ?? '',
-          otherWords: stemsOf([...(linkTexts.get(page.file) ?? []), askedAs[page.file] ?? ''], page.title),
-          kind: kindOf(page, part === parts.at(-1)),
-          sections: sectionsOf(page),
-        })),
-    ),
+    part.items
+      .filter(({ page }) => page.name !== 'manual-contents')
+      .map(({ page }) => ({
+        href: page.href,
+        topic: part.title ?? page.title,
+        keywords: keywords[page.name] ?? '',
+        otherWords: stemsOf([...(linkTexts.get(page.file) ?? []), askedAs[page.file] ?? ''], page.title),
+        kind: isReference(page) ? 'reference' : part === parts.at(-1) ? 'project' : 'guide',
+        sections: sectionsOf(page),
+      })),
   );
-}
-
-function kindOf(page: ManualPage, isInLastPart: boolean): SearchedPage['kind'] {
-  if (/^manual-(contributing|design|writing-a-lesson)\b/.test(page.name)) return 'internal';
-  if (isReference(page)) return 'reference';
-  return isInLastPart ? 'project' : 'guide';
 }
 
 /** @returns for each file, the texts of the links to it. A list item that begins with a link describes that page. */
@@ -92,7 +79,7 @@ function linkTextsOf(pages: readonly ManualPage[]): Map<string, string[]> {
   const texts = new Map<string, string[]>();
   for (const { file, markdown } of pages.filter((page) => !isChangelog(page)))
     for (const token of allTokens(tokensOf(markdown))) {
-      const isDescription = token.type === 'list_item' && /^(<a [^>]*><\/a>)*\[/.test(token.text);
+      const isDescription = token.type === 'list_item' && token.text.startsWith('[');
       if (token.type !== 'link' && !isDescription) continue;
       const link = allTokens([token]).find((inner) => inner.type === 'link');
       if (!link) continue;
@@ -133,24 +120,28 @@ function sectionsOf(page: ManualPage): SearchedSection[] {
 
 /** A heading may list several names. The headings of faults are prose, such as “Restart or crash”. */
 function namesOf(heading: Tokens.Heading, { name }: ManualPage): string[] {
-  if (name === 'manual-reference-faults') return heading.text.toLowerCase().split(' or ');
+  if (name === 'manual-faults') return heading.text.toLowerCase().split(' or ');
   return heading.text.startsWith('`') ? codeIn(heading.tokens) : [];
 }
 
 const codeIn = (tokens: readonly Token[]): string[] =>
   allTokens(tokens).flatMap((token) => (token.type === 'codespan' ? token.text : []));
 
-const isSignature = ({ lang = '' }: Tokens.Code): boolean => /^ts (signature|outline)/.test(lang);
+const isSignature = ({ lang = '' }: Tokens.Code): boolean => lang === 'ts signature';
 
 /** A flag, or a name with a capital. A query such as `path` is more likely a word. */
 const memberName = /^(--[a-z-]+|\w*[A-Z]\w*)/;
 
-/** @returns the options of a signature, or the names in a table's first column. */
+/** @returns the names that begin a list's items or a table's rows. */
 function declaredMembers(token: MarkedToken): string[] {
-  if (token.type === 'table')
-    return token.rows.flatMap(([first]) => codeIn(first!.tokens)).flatMap((code) => memberName.exec(code)?.[0] ?? []);
-  if (token.type !== 'code' || !isSignature(token)) return [];
-  return token.text.match(/(?<=^ +(?:readonly )?)[a-z]+[A-Z]\w*(?=\??:)/gm) ?? [];
+  const isItem = token.type === 'list_item' && token.text.startsWith('`');
+  const names =
+    token.type === 'table'
+      ? token.rows.flatMap(([first]) => codeIn(first!.tokens))
+      : isItem
+        ? codeIn([token]).slice(0, 1)
+        : [];
+  return names.flatMap((code) => memberName.exec(code)?.[0] ?? []);
 }
 
 /** Examples use many names that their section isn't about. Signatures have the options, and consoles the messages. */

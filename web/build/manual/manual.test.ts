@@ -38,9 +38,9 @@ test('the picture that stands in for a fence on GitHub is left out, and others s
   expect(page.match(/(?<=<img src=")[^"]+/g)).toEqual(['./manual-other.svg']);
 });
 
-test('comments for the checker are left out, and empty anchors stay', () => {
-  expect(html('<!-- declare const a: () => Promise<void>; -->\n\n<a id="old"></a>[it](client.md)')).toBe(
-    '<p><a id="old"></a><a href="./manual-client.html">it</a></p>\n',
+test('comments for the checker are left out', () => {
+  expect(html('<!-- declare const a: () => Promise<void>; -->\n\n[it](client.md)')).toBe(
+    '<p><a href="./manual-client.html">it</a></p>\n',
   );
 });
 

@@ -1,37 +1,28 @@
 import { type HtmlContent, type Markup, markup, type PageParts } from '../../html.ts';
-import { inReadingOrder, type ManualPage, type Part, type ManualTopic } from './contents.ts';
+import type { ManualPage, Part } from './contents.ts';
 import { headingIds, plainText } from './tokens.ts';
 
 /** @returns what leads from a page to its sections and to the other pages. */
 export function navigationOf(page: ManualPage, parts: readonly Part[]): PageParts {
-  const topics = parts.flatMap((part) => part.topics);
-  const trail = trailTo(page, topics);
   return {
-    sidebar: parts.map((part) => [part.title && markup`<p class="part">${part.title}</p>`, listOf(part.topics, trail)]),
-    trail: trail.length > 1 && markup`<p class="trail">${trail.slice(0, -1).map(linkTo)}</p>`,
+    sidebar: parts.map((part) => partInSidebar(part, page)),
     outline: outlineOf(page),
-    neighbours: neighboursOf(page, inReadingOrder(topics)),
+    neighbours: neighboursOf(
+      page,
+      parts.flatMap(({ items }) => items),
+    ),
   };
 }
 
-/** @returns the topics that contain the page, and then its own. */
-function trailTo(page: ManualPage, topics: readonly ManualTopic[]): ManualTopic[] {
-  const topic = topics.find((topic) => inReadingOrder([topic]).some((inner) => inner.page === page));
-  return topic ? [topic, ...trailTo(page, topic.guides)] : [];
-}
-
-const linkTo = ({ page, label }: ManualTopic): Markup => markup`<a href="${page.href}">${label}</a>`;
-
-/** Only the topics on the trail show their guides. */
-function listOf(topics: readonly ManualTopic[], trail: readonly ManualTopic[]): Markup {
-  const items = topics.map((topic) => {
-    const { page, label, guides } = topic;
-    const link =
-      topic === trail.at(-1) ? markup`<a href="${page.href}" aria-current="page">${label}</a>` : linkTo(topic);
-    if (guides.length === 0) return markup`<li>${link}</li>`;
-    return markup`<li class="topic">${link}${trail.includes(topic) && listOf(guides, trail)}</li>`;
-  });
-  return markup`<ul>${items}</ul>`;
+/** Only the part that has the current page starts open. */
+function partInSidebar({ title, items }: Part, current: ManualPage): Markup {
+  const links = items.map(
+    ({ page, label }) =>
+      markup`<li><a href="${page.href}"${page === current && markup` aria-current="page"`}>${label}</a></li>`,
+  );
+  if (title === undefined) return markup`<ul>${links}</ul>`;
+  const isOpen = items.some(({ page }) => page === current);
+  return markup`<details${isOpen && markup` open`}><summary class="part">${title}</summary><ul>${links}</ul></details>`;
 }
 
 function outlineOf({ markdown }: ManualPage): HtmlContent {
@@ -44,10 +35,10 @@ function outlineOf({ markdown }: ManualPage): HtmlContent {
   );
 }
 
-function neighboursOf(page: ManualPage, order: readonly ManualTopic[]): HtmlContent {
-  const at = order.findIndex((topic) => topic.page === page);
-  const link = (rel: string, word: string, topic?: ManualTopic): HtmlContent =>
-    topic && markup`<a rel="${rel}" href="${topic.page.href}"><small>${word}</small> ${topic.label}</a>`;
+function neighboursOf(page: ManualPage, order: Part['items']): HtmlContent {
+  const at = order.findIndex((item) => item.page === page);
+  const link = (rel: string, word: string, item?: Part['items'][number]): HtmlContent =>
+    item && markup`<a rel="${rel}" href="${item.page.href}"><small>${word}</small> ${item.label}</a>`;
   const links = [link('prev', 'Previous', order[at - 1]), link('next', 'Next', order[at + 1])];
   return at >= 0 && markup`<nav class="neighbours" aria-label="Previous and next page">${links}</nav>`;
 }

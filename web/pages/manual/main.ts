@@ -1,10 +1,6 @@
 import { addCopyButton, useOwnAddress } from './code-blocks.ts';
-import { forwardMovedAnchor } from './moved-anchors.ts';
 import { followReading } from './outline.ts';
 import { keepSidebarInPlace } from './sidebar.ts';
-
-forwardMovedAnchor();
-addEventListener('hashchange', forwardMovedAnchor);
 
 keepSidebarInPlace(document.getElementById('pageList')!);
 

@@ -14,8 +14,7 @@ export function keepSidebarInPlace(sidebar: HTMLElement): void {
 
 /** Unlike `scrollIntoView`, this moves neither the page nor the point from which Tab goes on. */
 export function revealCurrent(list: HTMLElement): void {
-  // The item includes the guides of a topic.
-  const item = list.querySelector('[aria-current]')?.parentElement?.getBoundingClientRect();
+  const item = list.querySelector('[aria-current]')?.getBoundingClientRect();
   const view = list.getBoundingClientRect();
   if (!item || (item.top >= view.top && item.bottom <= view.bottom)) return;
   list.scrollTop += item.top - view.top - Math.max(0, view.height - item.height) / 2;
