@@ -32,9 +32,7 @@ const dark = ':root { color-scheme: dark; font-family: Inter, sans-serif; color:
 /** As reveal.js does. */
 const slides = `document.addEventListener('keydown', ({ key }) => (document.title += ' ' + key));`;
 
-test('the test in docs/embedding/test-the-element.md passes, from a beat that only the lesson’s page shows', async ({
-  page,
-}) => {
+test('the test in docs/embed/element.md passes, from a beat that only the lesson’s page shows', async ({ page }) => {
   const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="14"></zootrope-figure>`);
   const figure = page.locator('zootrope-figure[lesson="two-holders"]');
   const next = figure.getByRole('button', { name: 'Next' });

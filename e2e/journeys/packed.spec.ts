@@ -117,7 +117,7 @@ await zk.close();`;
   try {
     const address = String(await once(site.stdout, 'data')).trim();
     expect(address).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/$/);
-    expect(await (await fetch(`${address}manual.html`)).text()).toContain('In a project of your own');
+    expect(await (await fetch(`${address}manual.html`)).text()).toContain('in a project of your own');
   } finally {
     site.kill('SIGINT');
   }

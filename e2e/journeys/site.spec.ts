@@ -110,7 +110,7 @@ test.describe('with its service worker', () => {
     await page.getByRole('textbox', { name: 'What Ana and Bo run' }).fill('await work();\nnothing();');
     await page.keyboard.press('Control+Enter');
     await expect(verdictIn(figureAt(page, 'two-holders.html#14'))).toContainText('Error. Line 2');
-    await page.goto(`${site}manual-embedding-element.html`);
+    await page.goto(`${site}manual-embed-element.html`);
     await page.locator('zootrope-figure').first().scrollIntoViewIfNeeded();
     await expect(page.locator('zootrope-figure svg').first()).toBeVisible();
   });

@@ -57,7 +57,7 @@ function namesOf(run: RunAddress) {
 describe.each(releases.filter((release) => release.has('pick-runs.json')))('$name', (release) => {
   const stored = Object.entries(release.json('pick-runs.json') as Record<string, unknown[]>);
 
-  test.each(stored)('%s opens its runs (else: see docs/writing-a-lesson/released.md)', (link, runs) => {
+  test.each(stored)('%s opens its runs (else: see lessons/README.md)', (link, runs) => {
     const [id = '', hash = ''] = link.split('.html');
     expect(runsOpened(findLesson(lessons, id), hash).map(namesOf)).toMatchObject(runs);
   });

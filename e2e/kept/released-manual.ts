@@ -1,4 +1,4 @@
-/** The user manual of the last release, whose examples must work with today's build. See docs/contributing/compatibility.md. */
+/** The user manual of the last release, whose examples must work with today's build. See e2e/README.md. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

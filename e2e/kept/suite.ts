@@ -1,4 +1,4 @@
-/** Makes a test of every entry in every `seen.json`. See docs/contributing/compatibility.md. */
+/** Makes a test of every entry in every `seen.json`. See e2e/README.md. */
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { breaksIn } from './compare.ts';

@@ -5,30 +5,32 @@ import { flagsOf } from '../../core/node/cli/flags.ts';
 import { flatName } from '../../web/build/manual/contents.ts';
 import { searchedPages } from '../../web/build/manual/manual-search.ts';
 import { createManualSearch } from '../../web/search/search-manual.ts';
-import { pageFiles, readPage, root } from './read-page.ts';
-import { requiredEntries } from './reference.ts';
+import { root } from './read-page.ts';
+import { entriesOf, referencePages } from './reference.ts';
 
 const search = createManualSearch(searchedPages(root));
 
 test('every export, fixture and command finds its heading first, and its own page if others share the name', () => {
-  for (const { name, page } of requiredEntries()) {
+  const exported = referencePages().flatMap((page) => entriesOf(page).map(({ name }) => ({ name, file: page.file })));
+  const commands = commandNames.map((name) => ({ name: `zootrope ${name}`, file: `docs/commands/${name}.md` }));
+  expect(exported.map(({ name }) => name)).toEqual(expect.arrayContaining(['withLock', 'fault.kill']));
+  for (const { name, file } of [...exported, ...commands]) {
     const { entries } = search(name);
-    const own = entries.find(({ title, href }) => title === name && href.startsWith(`./${flatName(page)}`));
+    const page = `./${flatName(file).replace(/md$/, 'html')}`;
+    const own = entries.find(({ title, href }) => title === name && href.startsWith(page));
     expect.soft(entries[0]?.title.toLowerCase(), name).toBe(name.toLowerCase());
     expect.soft(entries.slice(0, 3), name).toContain(own);
   }
 });
 
-test('every name in a heading of the reference finds a heading with that name first', () => {
-  const pages = pageFiles().filter((file) => file.startsWith('docs/reference/'));
-  const headings = pages.flatMap((file) => readPage(file).sections.map(({ heading }) => heading));
-  const names = headings.flatMap((heading) => heading.match(/(?<=^`|, `)[^`]+(?=`$|`,)/g) ?? []);
-  expect(names).toEqual(expect.arrayContaining(['withLock', 'knobs', 'cut-short', 'POST /heal']));
-  for (const name of names) {
-    const [first] = search(name).entries;
-    expect.soft(first?.href, name).toContain('manual-reference-');
-    expect.soft(first?.title.toLowerCase(), name).toContain(name.toLowerCase());
-  }
+test.each([
+  ['knobs', /^.\/manual-embed-/],
+  ['cut-short', /^.\/manual-verdicts/],
+  ['POST /heal', /^.\/manual-test-any-language/],
+  ['tryTimeoutMs', /^.\/manual-api-machines.html#retrypolicy/],
+  ['zooServiceOptions', /^.\/manual-api-playwright/],
+])('%s, which has no heading, finds the page that defines it first', (name, page) => {
+  expect(search(name).entries[0]?.href).toMatch(page);
 });
 
 test('every flag finds the commands that take it before any other page', () => {

@@ -32,8 +32,7 @@ function ordersOf(args: string[]): { chosen: Case[]; times: number; records: boo
   const isChosen = (trial: Case, key: keyof Case) =>
     positionals.includes(trial[key]) || !cases.some((other) => positionals.includes(other[key]));
   const chosen = cases.filter((trial) => isChosen(trial, 'client') && isChosen(trial, 'trouble'));
-  if (chosen.length === 0)
-    throw new Error(`"${positionals.join(' ')}" can't be run here: see docs/fidelity/others.md`);
+  if (chosen.length === 0) throw new Error(`"${positionals.join(' ')}" can't be run here: see docs/fidelity/others.md`);
   return { chosen, times, records: values.record === true };
 }
 

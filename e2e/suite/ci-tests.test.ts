@@ -1,4 +1,4 @@
-/** Keeps CI within its budget. See docs/contributing/ci.md. */
+/** Keeps CI within its budget. See e2e/README.md. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ciTests } from './ci-tests.ts';
 import { readFileSeconds, stepSeconds, withResults } from './file-seconds.ts';

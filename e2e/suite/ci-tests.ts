@@ -1,6 +1,6 @@
 /**
  * The long tests and journeys that CI always runs, by step. `npm run test:all` runs the others too. The budgets are nearly
- * full, so a new file has to take the place of another: see docs/contributing/ci.md.
+ * full, so a new file has to take the place of another: see e2e/README.md.
  */
 export const ciTests: Readonly<Record<string, readonly string[]>> = {
   'live-long': [

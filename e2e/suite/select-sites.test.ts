@@ -20,7 +20,7 @@ test.each([
   ['core/embedding/stepper/main.ts', folders],
   ['core/node/docs/fences.test.ts', []],
   ['core/node/client/client.ts', []],
-  ['docs/embedding/mkdocs.md', []],
+  ['docs/embed/generators.md', []],
 ])('a change to %s builds the sites %j', (file, sites) => {
   expect(selectSites(folders.map(testOf), [file])).toEqual(sites.map(testOf));
 });

@@ -16,7 +16,7 @@ export interface SnippetFile {
 
 /**
  * Reads `e2e/snippets/ID/snippets.md` and the files that it names, for the lesson's page and for the tests that run them.
- * docs/writing-a-lesson/snippet.md has the format.
+ * lessons/FORMAT.md has the format.
  *
  * @param root the repository.
  * @throws when a section is malformed, or its file has no region.

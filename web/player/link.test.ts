@@ -91,7 +91,7 @@ describe('stored plays', () => {
 
   test.each(Object.entries(stored))('%s replays unchanged', (name, { link, run }) => {
     const primer = findLesson(primers, name.split('/')[0]);
-    expect(runAt(primer, link), 'a changed run needs a new edition; see docs/writing-a-lesson/primer.md').toBe(run);
+    expect(runAt(primer, link), 'a changed run needs a new edition; see lessons/FORMAT.md').toBe(run);
   });
 
   // Updating only adds plays, so it can't accept a changed run.

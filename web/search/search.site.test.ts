@@ -52,12 +52,12 @@ test.each([
   ['idempotancy', 'idempotency'],
   ['resilien', 'circuit-breaker'],
   ['org.apache.zookeeper.KeeperException$NodeExistsException', 'registration'],
-  ['embed', 'manual-embedding'],
+  ['embed', 'manual-embed-fences'],
   ['install', 'manual-start-install'],
   ['jitter', 'how-retries-work'],
   ['how does a distributed lock work', 'how-locks-work'],
-  ['test my retry code', 'manual-testing-calls'],
-  ['mock zookeeper', 'manual-testing'],
+  ['test my retry code', 'manual-test-http'],
+  ['mock zookeeper', 'manual-test-playwright'],
   ['lock never released', 'orphan-lock'],
   ['Concurrency limits', 'timing-not-load'],
   ['lock holder hangs in an http call', 'dead-holder'],
@@ -77,8 +77,8 @@ test.each([
   ['partial failure', 'quorum-write'],
   ['raft', 'leader-election'],
   ['raft', 'explore.html#/playground/logs'],
-  ['test my circuit breaker', 'manual-testing-calls'],
-  ['exit code', 'manual-reference-commands-exit-status'],
+  ['test my circuit breaker', 'manual-test-http'],
+  ['exit code', 'manual-scripting'],
 ])('“%s” also leads to %s', (query, page) => {
   expect(found(query)).toContain(page);
 });
@@ -92,7 +92,7 @@ test.each([
   ['no retry when a request times out', 'did-it-happen'],
   ['POST sent twice', 'idempotency'],
 ])('“%s” leads to %s and the guide for HTTP clients, and not to ZooKeeper', (query, lesson) => {
-  expect(found(query)).toEqual(expect.arrayContaining([lesson, 'manual-testing-calls']));
+  expect(found(query)).toEqual(expect.arrayContaining([lesson, 'manual-test-http']));
   for (const other of ['kazoo-retry', 'dead-holder', 'session', 'runs-twice'])
     expect(found(query).slice(0, 3)).not.toContain(other);
 });
@@ -106,7 +106,7 @@ test.each([
   ['deadlock', 'write-design.html#example=deadlock'],
   ['refresh token multiple tabs logged out', 'write-design'],
   ['draw one message overtaking another', 'write-design'],
-  ['is my fix good', 'manual-your-design-checking-a-fix'],
+  ['is my fix good', 'manual-designs-search'],
 ])('“%s” leads to %s, among the first two', (query, page) => {
   expect(found(query).slice(0, 2)).toContain(page);
 });
@@ -122,19 +122,19 @@ test.each(['zooServiceOptions', 'fault.kill', 'withRetry', 'tryCalls', 'zootrope
 );
 
 test.each([
-  ['two replicas', /^manual-testing-replicas/],
-  ['jest', /^manual-testing-jest/],
-  ['--seeds', /^manual-reference-commands-/],
+  ['two replicas', /^manual-test-replicas/],
+  ['jest', /^manual-test-node/],
+  ['--seeds', /^manual-commands-/],
   ['zooServiceOpti', /#zooserviceoptions$/],
-  ['freeze my service', /^manual-testing-faults/],
+  ['freeze my service', /^manual-test-faults/],
   ['totalCalls', /#retrypolicy$/],
   ['retryOn', /#retrypolicy$/],
-  ['how do I embed a lesson', /^manual-embedding-lessons/],
-  ['port already in use', /^manual-command-line-host-the-site/],
-  ['EADDRINUSE', /^manual-command-line-host-the-site/],
+  ['how do I embed a lesson', /^manual-embed-lessons/],
+  ['port already in use', /^manual-lessons-host/],
+  ['EADDRINUSE', /^manual-lessons-host/],
   ['tryTimeoutMs', /#retrypolicy$/],
-  ['npx zootrope break', /^manual-reference-commands-break$/],
-  ['connect()', /^manual-reference-client.*#connect$/],
+  ['npx zootrope break', /^manual-commands-break$/],
+  ['connect()', /^manual-api-client.*#connect$/],
 ])('in the manual, “%s” leads to %s', (query, first) => {
   expect(found(query, true)[0]).toMatch(first);
 });
@@ -149,14 +149,14 @@ test.each([
 
 test.each([
   ['can I install it with pnpm', /^manual-start-install/],
-  ['how do I add it to Docusaurus', /^manual-embedding-docusaurus/],
+  ['how do I add it to Docusaurus', /^manual-embed-generators/],
 ])('outside the manual, “%s” leads to %s', (query, first) => {
   expect(found(query)[0]).toMatch(first);
 });
 
 test('a task that sounds like a symptom shows its guide among the first three', () => {
-  expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-tls.html#use-a-key-store');
-  expect(found('two replicas').slice(0, 3)).toContain('manual-testing-replicas');
+  expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-connect.html#connect-with-tls');
+  expect(found('two replicas').slice(0, 3)).toContain('manual-test-replicas');
 });
 
 test('every lesson and primer is the first result for its name', () => {

@@ -71,7 +71,7 @@ test('a map is there, and so is a text’s run', { tag: '@long' }, async () => {
 });
 
 test('the manual’s embedded figure plays, and runs another seed', { tag: '@long' }, async () => {
-  await page.goto('manual-embedding-element.html');
+  await page.goto('manual-embed-element.html');
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await figure.getByRole('button', { name: 'Back' }).click();
   await expect(figure.getByText('Ana wakes up, and runs her next line.')).toBeVisible();

@@ -45,7 +45,7 @@ describe('in WebKit', needs(driver), () => {
   });
 
   test('links in the manual are underlined', async () => {
-    await open('manual-testing.html');
+    await open('manual-test-playwright.html');
     await eventually(decorationsOf, 'main p a').toEqual(['underline']);
   });
 

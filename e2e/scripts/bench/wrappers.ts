@@ -60,7 +60,7 @@ function chosen(groups: Record<string, string[]>, rows = Object.keys(groups)): s
   return all.filter((name) => names.includes(name));
 }
 
-/** In the form that docs/performance/wrappers.md uses. */
+/** In the form that docs/performance.md uses. */
 function markdownTable(heading: string[], rows: string[][]): string[] {
   const widths = heading.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)));
   return [heading, widths.map((width) => '-'.repeat(width)), ...rows].map(

@@ -1,6 +1,6 @@
 /**
  * Hashes of every variant's trace and figure, which show that a change to the code changed no run.
- * docs/contributing/compatibility.md says how to check one lesson and how to update its hashes.
+ * e2e/README.md says how to check one lesson and how to update its hashes.
  */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';

@@ -133,5 +133,5 @@ export function servicesHtml(): Markup[] {
 export function methodHtml({ method: { date, machine, versions } }: Measured): Markup {
   const software = Object.entries(versions).map(([name, version]) => `${name} ${version}`);
   return markup`<p>The maps and the bold entries are simulated. What links to a source was read there, not measured. A note with neither a link nor “measured” is our own reasoning.</p>
-    <p>“Real” and “measured” mean that this client, with these settings, met this fault on real servers (${date}; ${machine}): ${software.join(', ')}. client-go ran against a small store in place of the API server. Redisson was not run. <a href="./manual-fidelity-lock-services.html">How close the simulation is</a>.</p>`;
+    <p>“Real” and “measured” mean that this client, with these settings, met this fault on real servers (${date}; ${machine}): ${software.join(', ')}. client-go ran against a small store in place of the API server. Redisson was not run. <a href="./manual-fidelity-others.html#lock-services">How close the simulation is</a>.</p>`;
 }

@@ -107,7 +107,7 @@
     <h1>Your own design, in JavaScript</h1>
     <p class="muted no-print">
       It runs in your browser as you type. TypeScript works too.
-      <a class="link" href="./manual-your-design.html">Read the guide</a>.
+      <a class="link" href="./manual-designs-start.html">Read the guide</a>.
     </p>
     {#if design.linkProblem}<p class="reply" data-mark="harm" role="alert">
         {design.linkProblem} The code below isn’t from the link.

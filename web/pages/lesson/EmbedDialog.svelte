@@ -70,7 +70,7 @@
       <pre>{code}</pre>
     </div>
   {/each}
-  <a class="quiet link" href="./manual-embedding-lessons.html#show-the-closing-pictures">More about embedding</a>
+  <a class="quiet link" href="./manual-embed-lessons.html#show-the-closing-pictures">More about embedding</a>
 </dialog>
 
 <style>

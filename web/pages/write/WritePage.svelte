@@ -352,7 +352,8 @@
       </li>
     </ul>
     <p>
-      Read the <a class="link" href="./manual-reference-sentences.html">language reference</a>, or turn knobs in the
+      Read the <a class="link" href="./manual-sentences-start.html#the-rules-of-a-sentence">language reference</a>, or
+      turn knobs in the
       <a class="link" href="./explore.html#/playground">playground</a>.
     </p>
   </nav>

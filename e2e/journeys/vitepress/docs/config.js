@@ -1,6 +1,6 @@
 import zootrope from 'zootrope/markdown-it';
 
-/** Of somebody's documentation, which has figures of ours: as docs/embedding/vitepress.md and load-the-element.md say. */
+/** Of somebody's documentation, which has figures of ours: as docs/embed/generators.md and element.md say. */
 export default {
   title: 'Somebody else’s docs',
   description: 'With a figure in them.',
