@@ -6,8 +6,7 @@ import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
 
 const pages = manualPages(join(import.meta.dirname, '../..'));
-const topics = partsOf(pages).flatMap((part) => part.topics);
-const withGuides = topics.filter(({ guides }) => guides.length > 1);
+const parts = partsOf(pages);
 
 const sidebarOf = (page: Page): Locator => page.getByRole('navigation', { name: 'Manual' });
 const outlineOf = (page: Page): Locator => page.getByRole('navigation', { name: 'On this page' });
@@ -30,24 +29,29 @@ test('a console is highlighted, and only its command is copied', async ({ page, 
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('npx zootrope --version');
 });
 
-test('the sidebar opens only the current topic, and stays in view and in place', async ({ page }) => {
+test('the sidebar opens only the current part, and stays in view and in place', async ({ page }) => {
   const trouble = watchForTrouble(page);
-  const { page: overview, guides } = withGuides.at(-1)!;
-  await page.goto(overview.href);
+  const { items } = parts.at(-1)!;
+  await page.goto(items[0]!.page.href);
   const sidebar = sidebarOf(page);
   const current = sidebar.locator('[aria-current=page]');
-  await expect(sidebar.getByRole('link')).toHaveCount(topics.length + guides.length);
+  await expect(sidebar.getByRole('link')).toHaveCount(parts[0]!.items.length + items.length);
   await page.keyboard.press('End');
-  await expect(page.getByRole('link', { name: `Next ${guides[0]!.label}` })).toBeInViewport();
+  await expect(page.getByRole('link', { name: `Next ${items[1]!.label}` })).toBeInViewport();
   await expect(current).toBeInViewport();
 
-  const link = sidebar.locator(`[href="${guides[1]!.page.href}"]`);
+  const link = sidebar.locator(`[href="${items[1]!.page.href}"]`);
+  await link.scrollIntoViewIfNeeded();
   const { y } = (await link.boundingBox())!;
   await link.click();
-  await expect(current).toHaveText(guides[1]!.label);
+  await expect(current).toHaveText(items[1]!.label);
   await expect.poll(async () => (await current.boundingBox())?.y).toBeCloseTo(y, -1);
-  await page.getByRole('link', { name: `Previous ${guides[0]!.label}` }).click();
-  await expect(headingOf(page, guides[0]!.page.title)).toBeVisible();
+  await page.getByRole('link', { name: `Previous ${items[0]!.label}` }).click();
+  await expect(headingOf(page, items[0]!.page.title)).toBeVisible();
+
+  await sidebar.getByText('Start', { exact: true }).click();
+  await sidebar.getByRole('link', { name: 'Install' }).click();
+  await expect(headingOf(page, 'Install')).toBeVisible();
   expect(trouble).toEqual([]);
 });
 
@@ -62,25 +66,25 @@ test('the keyboard reaches the sidebar without going through the text', async ({
 });
 
 test('the outline leads to a section, and follows the reader', { tag: '@engines' }, async ({ page }) => {
-  await page.goto('manual-contributing-manual.html');
+  await page.goto('manual-embed-generators.html');
   const current = outlineOf(page).locator('[aria-current]');
-  await outlineOf(page).getByRole('link', { name: 'Check it' }).click();
-  await expect(current).toHaveText('Check it');
-  await headingOf(page, 'Show code').evaluate((heading) => heading.scrollIntoView());
-  await expect(current).toHaveText('Show code');
+  await outlineOf(page).getByRole('link', { name: 'VitePress' }).click();
+  await expect(current).toHaveText('VitePress');
+  await headingOf(page, 'Docusaurus').evaluate((heading) => heading.scrollIntoView());
+  await expect(current).toHaveText('Docusaurus');
   // The header would intercept this if it covered the heading.
-  await headingOf(page, 'Show code').getByRole('link').click();
-  await expect(page).toHaveURL(/#show-code$/);
+  await headingOf(page, 'Docusaurus').getByRole('link').click();
+  await expect(page).toHaveURL(/#docusaurus$/);
 });
 
 test('a phone has the sidebar and the outline behind two buttons', { tag: '@engines' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
-  await page.goto('manual-contributing-manual.html');
+  await page.goto('manual-embed-generators.html');
   await expect(sidebarOf(page)).toBeHidden();
   await page.getByRole('button', { name: 'On this page' }).click();
-  await outlineOf(page).getByRole('link', { name: 'Show a result' }).click();
+  await outlineOf(page).getByRole('link', { name: 'MkDocs' }).click();
   await expect(outlineOf(page)).toBeHidden();
-  await expect(headingOf(page, 'Show a result')).toBeInViewport();
+  await expect(headingOf(page, 'MkDocs')).toBeInViewport();
 
   const menu = page.getByRole('button', { name: 'Menu' });
   await expect(menu).toBeInViewport();
@@ -97,14 +101,14 @@ test(
   async ({ page }) => {
     await page.goto('manual-contents.html');
     await page.goto('manual-testing.html#with-jest');
-    await expect(page).toHaveURL(/manual-testing-[\w-]+\.html#/);
+    await expect(page).toHaveURL(/manual-test-node\.html#/);
     await expect(page.getByRole('heading', { name: /Jest/ }).first()).toBeInViewport();
     await page.goBack();
     await expect(page).toHaveURL(/manual-contents\.html$/);
 
-    await page.goto('manual-testing.html');
-    await page.evaluate(() => (location.hash = 'with-jest'));
-    await expect(page).toHaveURL(/manual-testing-[\w-]+\.html#/);
+    await page.goto('manual.html');
+    await page.evaluate(() => (location.hash = 'in-a-project-of-your-own'));
+    await expect(page).toHaveURL(/manual-start-install\.html$/);
   },
 );
 
@@ -124,7 +128,7 @@ test('a name opens at its heading, and the sections are loaded only for a query'
   expect(loaded).toEqual([]);
   await page.keyboard.insertText('fault.kill');
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/manual-reference-design.*#faultkill$/);
+  await expect(page).toHaveURL(/manual-api-design.html#faultkill$/);
   await expect(headingOf(page, 'fault.kill')).toBeInViewport();
   expect(loaded).toHaveLength(1);
 });

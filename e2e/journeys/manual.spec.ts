@@ -12,12 +12,12 @@ const read = (file: string) => readFileSync(join(site, file), 'utf8');
 /** The site's pages, without the addresses that only redirect to one. */
 const built = (start = '') =>
   readdirSync(site).filter(
-    (file) => file.startsWith(start) && file.endsWith('.html') && !read(file).includes('<script>location.replace('),
+    (file) => file.startsWith(start) && file.endsWith('.html') && !read(file).includes('<title>This page has moved'),
   );
 
 test('an author sees a live figure and the lines to copy on one screen', async ({ page, baseURL }) => {
   const trouble = watchForTrouble(page);
-  await page.goto('manual-embedding-element.html');
+  await page.goto('manual-embed-element.html');
   await expect(page.getByText(`src="${baseURL}embed/zootrope-figure.js"`)).toBeInViewport({ ratio: 1 });
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await expect(figure.getByRole('img')).toBeInViewport({ ratio: 0.9 });
@@ -26,10 +26,10 @@ test('an author sees a live figure and the lines to copy on one screen', async (
   expect(trouble).toEqual([]);
 });
 
-test('the first page has its pictures, and the pages in four parts', async ({ page }) => {
+test('the first page has its pictures, and the manual’s parts', async ({ page }) => {
   await page.goto('manual.html');
   await expect(page.locator('article img').first()).not.toHaveJSProperty('naturalWidth', 0);
-  await expect(page.locator('#pageList .part')).toHaveText(['Start', 'Guides', 'Reference', 'Project']);
+  await expect(page.locator('#pageList .part')).toContainText(['Start', 'Commands', 'API', 'Project']);
 });
 
 test('no heading or anchor has the id of a control, or of another', () => {
@@ -47,23 +47,23 @@ test('every picture in the manual is on the site', () => {
 
 test('the address of a merged page still opens its section', async ({ page }) => {
   await page.goto('manual-exercises.html#verdicts');
-  await expect(page.getByRole('heading', { name: 'Verdicts' })).toBeInViewport();
+  await expect(page.getByRole('heading', { name: 'How your code is judged' })).toBeInViewport();
   await page.goto('manual-real-zookeeper-not-tested.html');
-  await expect(page.getByRole('heading', { name: '“Not tested” on a real ZooKeeper' })).toBeInViewport();
+  await expect(page.getByRole('heading', { name: 'On a real ZooKeeper' })).toBeInViewport();
   await page.goto('manual-promises-xstate.html#with-yarn');
-  await expect(page.getByRole('heading', { name: 'With Yarn' })).toBeInViewport();
+  await expect(page.getByRole('heading', { name: 'Your copy of XState' })).toBeInViewport();
 });
 
 test('a fence in the manual can be stepped through', async ({ page }) => {
-  await page.goto('manual-sentences.html');
+  await page.goto('manual-sentences-start.html');
   const figure = page.getByRole('figure').first();
   await figure.getByRole('button', { name: 'Next' }).click();
   await expect(figure.getByRole('group', { name: 'Steps' })).toContainText('· 1 of');
 });
 
 test('the beats and knobs of every lesson can be looked up', async ({ page }) => {
-  await page.goto('manual-embedding-adapt-a-lesson.html#look-up-beats-and-knobs');
-  await expect(page.locator('details')).toHaveCount(lessons.length);
+  await page.goto('manual-embed-lessons.html#choose-where-it-opens');
+  await expect(page.locator('article details')).toHaveCount(lessons.length);
   await page.getByText('two-holders · Two holders').click();
   await expect(page.getByRole('row', { name: '4 Ana wrote last' })).toBeVisible();
   await expect(page.getByRole('row', { name: 'silenceMs Ana is frozen for 20000' })).toBeVisible();
@@ -94,7 +94,7 @@ for (const [width, colorScheme] of [
     await page.emulateMedia({ colorScheme });
     for (const file of files) {
       await page.goto(file);
-      await page.evaluate(() => document.querySelector('details')?.setAttribute('open', ''));
+      await page.evaluate(() => document.querySelector('article details')?.setAttribute('open', ''));
       expect(await violations(page), file).toEqual([]);
       expect(await page.evaluate(() => document.documentElement.scrollWidth), file).toBeLessThanOrEqual(width);
     }

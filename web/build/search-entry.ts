@@ -37,7 +37,7 @@ export interface SearchedPage {
 
 /**
  * `lead` is its first sentence, and `stems` are those of the rest. In the reference, `names` are what its heading stands for besides
- * its own text, and `members` are the options, flags and errors that it declares.
+ * its own text, and `members`, on any page, are the options, flags and errors that it declares.
  */
 export type SearchedSection = [
   id: string,

@@ -19,6 +19,7 @@ const phraseOf = (text: string): string => manualTermsIn(text).join(' ');
 export function createNameSearch(pages: readonly SearchedPage[]): (query: string) => ManualPlace[] {
   const places = pages.flatMap((page) => page.sections.map((section) => ({ page, section })));
   const reference = places.filter(({ page }) => page.kind === 'reference');
+  const referenceFirst = [...new Set([...reference, ...places])];
   const tops = pages
     .filter(({ sections }) => !isCodeLike(sections[0]![1]))
     .map((page) => {
@@ -31,7 +32,7 @@ export function createNameSearch(pages: readonly SearchedPage[]): (query: string
   return (query) => {
     const name = query.replace(/^npx |[`<>]|\(\)$|(?<=^--[\w-]+)[= ]\S+$/g, '');
     const lower = name.toLowerCase();
-    const declaring = reference.filter(({ section: [, , , , members] }) =>
+    const declaring = referenceFirst.filter(({ section: [, , , , members] }) =>
       members?.some((member) => member.toLowerCase() === lower),
     );
     const members = [

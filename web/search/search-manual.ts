@@ -126,7 +126,9 @@ function rank(pages: readonly SearchedPage[], words: readonly Word[]): Match[] {
     .map(({ page, score }) => {
       const shares = page.sections.map((section) => shareIn({ page, section }, words));
       const share = Math.max(...shares);
-      const section = page.sections[shares.indexOf(share)]!;
+      // Where a title lists several subjects, the heading that has only the one that was asked for fits better.
+      const best = page.sections.filter((_, at) => shares[at] === share);
+      const section = best.find(([, heading]) => manualTermsIn(heading).length <= words.length && share === 1) ?? best[0]!;
       return { page, section, share, score: score * (1 + sectionBoost * share) };
     })
     .sort(byScore);

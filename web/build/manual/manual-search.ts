@@ -11,7 +11,7 @@ const keywords: Readonly<Record<string, string>> = {
   'manual-changelog': 'what is new, what changed, release notes',
   'manual-start-install': 'install, installation, npm, npx, getting started',
   'manual-embed-fences': 'embed, docs, documentation, blog, slides, wiki',
-  'manual-embed-lessons': 'embed a lesson',
+  'manual-embed-lessons': 'embed a lesson, beat, knobs',
   'manual-lessons-host': 'port or address already in use, EADDRINUSE',
   'manual-commands': 'CLI, terminal',
   'manual-embed-element': 'zootrope-figure, iframe, web component',
@@ -108,9 +108,8 @@ function sectionsOf(page: ManualPage): SearchedSection[] {
     const lead = paragraph ? beginningOf(plainText(paragraph)) : '';
     const [id, name] = index === 0 ? ['', page.title] : [ids.get(heading)!, plainText(heading)];
     const section = [id, name, lead, stemsOf(body.flatMap(searchedText), lead)] as const;
-    if (!isReference(page)) return [...section];
     const members = [...new Set(body.flatMap(declaredMembers))];
-    const names = namesOf(heading, page).filter((other) => other !== name);
+    const names = isReference(page) ? namesOf(heading, page).filter((other) => other !== name) : [];
     if (names.length > 0) return [...section, members, names];
     return members.length > 0 ? [...section, members] : [...section];
   });
@@ -118,9 +117,9 @@ function sectionsOf(page: ManualPage): SearchedSection[] {
   return isChangelog(page) ? sections.slice(0, 1) : sections.filter(([id]) => id !== 'next');
 }
 
-/** A heading may list several names. The headings of faults are prose, such as “Restart or crash”. */
+/** A heading may list several names. The headings of faults are prose, such as “Kill or terminate”. */
 function namesOf(heading: Tokens.Heading, { name }: ManualPage): string[] {
-  if (name === 'manual-faults') return heading.text.toLowerCase().split(' or ');
+  if (name === 'manual-faults') return heading.text.toLowerCase().split(/, | or /);
   return heading.text.startsWith('`') ? codeIn(heading.tokens) : [];
 }
 
@@ -129,8 +128,8 @@ const codeIn = (tokens: readonly Token[]): string[] =>
 
 const isSignature = ({ lang = '' }: Tokens.Code): boolean => lang === 'ts signature';
 
-/** A flag, or a name with a capital. A query such as `path` is more likely a word. */
-const memberName = /^(--[a-z-]+|\w*[A-Z]\w*)/;
+/** A flag, a route, or a name with a hyphen or a capital. A query such as `path` is more likely a word. */
+const memberName = /^(--[a-z-]+|[A-Z]+ \/\w*|[a-z]+(-[a-z]+)+$|\w*[A-Z]\w*)/;
 
 /** @returns the names that begin a list's items or a table's rows. */
 function declaredMembers(token: MarkedToken): string[] {
