@@ -19,10 +19,13 @@ const pages = [
   ['check', 'one-line.html', '<a ', 'word ', element, '1 passed'],
 ];
 
-test.each(sampleOf(pages, 1))('%s reads 16 MB of %s in a 2 GB heap', (command, name, start, filler, end, expected) => {
-  const file = join(folder, name);
-  writeFileSync(file, start + filler.repeat(pageBytes / filler.length) + end);
-  const args = ['--max-old-space-size=2048', 'dist/core/node/cli.js', command, file];
-  const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: Infinity });
-  expect((stdout + stderr).includes(expected), stderr).toBe(true);
-});
+test.each(sampleOf(pages, 1))(
+  '%s reads 16 MB of %s in a 512 MB heap',
+  (command, name, start, filler, end, expected) => {
+    const file = join(folder, name);
+    writeFileSync(file, start + filler.repeat(pageBytes / filler.length) + end);
+    const args = ['--max-old-space-size=512', 'dist/core/node/cli.js', command, file];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: Infinity });
+    expect((stdout + stderr).includes(expected), stderr).toBe(true);
+  },
+);

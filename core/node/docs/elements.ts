@@ -95,12 +95,12 @@ export function withoutCodeBlocks(page: string, syntax: PageSyntax): string {
   const body = bodyOf(page);
   const lines = body.split('\n');
   scanBlocks(body, syntax, ({ type, from, to }) => {
-    if (type !== 'blockquote_open') return;
+    if (type !== 'blockquote') return;
     for (let at = from; at < to; at++) lines[at] = lines[at]!.replace(/^[-*+\d.)\s]*> ?/, '');
   });
   let codeEnd = 0;
   scanBlocks(body, syntax, ({ type, from, to, info, content }) => {
-    if (type === 'blockquote_open') return;
+    if (type === 'blockquote') return;
     let previous = '';
     for (let at = from - 1; at >= codeEnd && previous === ''; at--) previous = lines[at]!.trim();
     lines.fill('', from, to);

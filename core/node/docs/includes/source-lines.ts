@@ -106,7 +106,7 @@ export function dedented(lines: readonly SourceLine[]): SourceLine[] {
 export function codeLines(lines: readonly SourceLine[], page: string): boolean[] {
   const isCode = lines.map(() => false);
   scanBlocks(bodyOf(textOf(lines)), syntaxOf(page), ({ type, from, to }) => {
-    if (type !== 'blockquote_open') isCode.fill(true, from, to);
+    if (type !== 'blockquote') isCode.fill(true, from, to);
   });
   return isCode;
 }
