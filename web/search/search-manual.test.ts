@@ -29,11 +29,7 @@ test('no page is found twice', () => {
 });
 
 test.each([
-  [
-    'a page at its best section',
-    'publish the site on github pages',
-    'lessons-host#publish-it-on-github-pages',
-  ],
+  ['a page at its best section', 'publish the site on github pages', 'lessons-host#publish-it-on-github-pages'],
   ['a page at its top, if all of it is about the query', 'gallery', 'gallery'],
   ['one of the subjects that a title lists', 'vitepress', 'embed-generators#vitepress'],
   ['a word with a typo', 'docusaurs', 'embed-generators#docusaurus'],

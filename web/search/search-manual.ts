@@ -128,7 +128,8 @@ function rank(pages: readonly SearchedPage[], words: readonly Word[]): Match[] {
       const share = Math.max(...shares);
       // Where a title lists several subjects, the heading that has only the one that was asked for fits better.
       const best = page.sections.filter((_, at) => shares[at] === share);
-      const section = best.find(([, heading]) => manualTermsIn(heading).length <= words.length && share === 1) ?? best[0]!;
+      const section =
+        best.find(([, heading]) => manualTermsIn(heading).length <= words.length && share === 1) ?? best[0]!;
       return { page, section, share, score: score * (1 + sectionBoost * share) };
     })
     .sort(byScore);
