@@ -67,8 +67,8 @@ export const noPassword = 'AAAAAAAAAAAAAAAAAAAAAA==';
 // Client requests.
 
 /**
- * How long a new znode lasts. A sequential mode also adds a number to the znode's name. Numbers stand for invalid flags
- * on the wire, so don't pass one.
+ * How long a new znode lasts. A sequential mode also adds a number to the znode's name. Don't pass a number as the
+ * mode: the type allows one only to represent invalid flags in the wire protocol.
  *
  * - A persistent znode lasts until it is deleted.
  * - An ephemeral znode lasts until its session ends.
@@ -205,7 +205,8 @@ export type OpResult =
   | { op: 'delete' | 'check' };
 
 /**
- * The result of one operation in a multi. The cases for reads occur only in a multiRead, which the client doesn't send.
+ * The result of one operation in a multi. The client never returns the results `getChildren` and `getData`, which
+ * belong to ZooKeeper's `multiRead` request.
  * In a failed multi, every result has `op: 'error'`, and its `error` is `null` for the operations before the one that
  * failed, and `RuntimeInconsistency` for those after it.
  */

@@ -44,7 +44,7 @@ export interface HedgeInput extends Addressed {
    */
   nonFatal: 'anything' | readonly string[];
   /**
-   * Whether to copy every call, or only one that is idempotent or has a key. If you set neither, every call is copied
+   * Whether to copy every call, or only one that is idempotent or has a key. Without this option, every call is copied
    * unless the wrapper recognises it as a write without a key. A call with `idempotent: false` is never copied.
    */
   hedges: 'everything' | 'idempotent';

@@ -25,7 +25,7 @@ import { emptyBulkhead, bulkheadSetup, bulkheadStates, bulkheadValues, type Bulk
 export interface AdaptiveLimitInput extends BulkheadSettings {
   /**
    * How the limit changes: {@link aimd}, {@link vegas} or {@link gradient2}.
-   * @default `aimd` in the wrapper
+   * @default `aimd`, except in the bare machine, which has no defaults
    */
   rule: LimitRule;
 }

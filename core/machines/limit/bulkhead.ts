@@ -48,7 +48,7 @@ import {
 export interface BulkheadSettings extends Addressed {
   /**
    * How many more calls may wait.
-   * @default 0 in a wrapper
+   * @default 0, except in a bare machine, which has no defaults
    */
   queueLength: number;
   /** How long a call may wait in that queue. By default, only its own deadline limits it. */

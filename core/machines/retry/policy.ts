@@ -2,7 +2,7 @@ import type { Backoff } from './backoff.ts';
 
 /**
  * Says which failures are retried, how often, and within what time. The defaults are those of {@link retry} and
- * {@link withRetry}. The machine has none, and reads an absent limit as no limit.
+ * {@link withRetry}. The bare machine has no defaults, and treats a missing time limit as no limit.
  */
 export interface RetryPolicy {
   /**
@@ -59,8 +59,8 @@ export interface RetryPolicy {
   retryOn: 'anything' | readonly string[];
   /**
    * Whether an attempt that may have taken effect is always repeated, or only if the call is idempotent or has a key.
-   * If you set neither, an error that the work throws is retried, but not a timeout, or a request that the wrapper
-   * recognises as a write.
+   * Without this option, an error that the work throws is retried. An attempt that a wrapper's timeout cut off isn't
+   * repeated, and neither is a request that the wrapper recognises as a write.
    */
   whenUnsure: 'always' | 'ifIdempotent';
   /**

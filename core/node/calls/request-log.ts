@@ -15,7 +15,7 @@ export interface ServiceRequest {
   readonly body: string;
 }
 
-/** Results and services both have this method. */
+/** The method that lists a service's requests. Both a running service and a verdict on an HTTP client have it. */
 export interface RequestList {
   /** Lists the requests that reached the service, in the order sent, without those that were dropped or refused during a kill. */
   requests(): ServiceRequest[];

@@ -36,8 +36,8 @@ export interface WorkArgs<Input = NonReducibleUnknown> {
   /** Aborts when the invoking state is left, the attempt times out, or the lock is in doubt. */
   signal: AbortSignal;
   /**
-   * The number of this attempt of the nearest `withRetry`, from 1. The count doesn't reach into a machine that is the
-   * work.
+   * Which attempt of the nearest `withRetry` this is, counted from 1. If the work of a `withRetry` is a machine, the
+   * actors inside that machine don't get its count.
    */
   attempt: number;
   /** The lock's fencing token. Reading it outside `withLock` throws a `TypeError`. */

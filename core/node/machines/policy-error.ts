@@ -26,7 +26,7 @@ export function openForSlowness(slowMs: number): string {
  * | `full` | There are too many calls at once. |
  * | `shed` | The call couldn't have finished before its deadline. |
  * | `throttled` | The rate limit was reached. |
- * | `overBudget` | The retry budget is used up. |
+ * | `overBudget` | The retry budget is used up. A `retry` around the budget reports your function's last error instead. |
  * | `cancelled` | The caller is no longer waiting. |
  * | `unavailable` | A repeated HTTP write collided with an earlier attempt. |
  */

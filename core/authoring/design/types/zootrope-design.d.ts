@@ -14,7 +14,7 @@ declare namespace ZootropeDesign {
   /** A call to another participant. Without `await`, it is an event. */
   interface Call<Result> extends Promise<Result> {
     /**
-     * Rewords the arrow of a call. If you give `reply`, it words the reply from the call's result.
+     * Changes the label on a call's arrow. `reply` is a function that makes the reply's label from the call's result.
      *
      * If `reply` returns nothing, the reply isn't drawn. Only a call to another participant or a store has `label`;
      * calls of `zk` and of your own methods don't.
@@ -280,7 +280,7 @@ declare namespace ZootropeDesign {
   }
 
   interface NthOptions {
-    /** Which one is hit, counted from 1. */
+    /** Picks a later one instead of the first. The count starts at 1. */
     nth?: number;
   }
 
@@ -339,7 +339,7 @@ declare namespace ZootropeDesign {
      */
     startAt(who: Who, time: Time, options?: NthOptions): void;
     /**
-     * Gives `Math.random()` and the jitter of retries other numbers, for the whole run.
+     * Sets the seed of `Math.random()` and of the jitter of retries, for the whole run.
      *
      * It works only at the top level. A seed is a whole number from 1 up, and the default is 1.
      */
@@ -355,8 +355,8 @@ declare namespace ZootropeDesign {
   /**
    * The limits that `assume` takes, with a key for each member of `fault`.
    *
-   * A key that you leave out is searched without a limit, and may outlast any TTL or timeout under an hour. The
-   * exceptions are `duplicate` and `skew`.
+   * If you leave a key out, the search tries that fault without a limit, so the fault may outlast any TTL or timeout
+   * under an hour. The exceptions are `duplicate` and `skew`, which the search tries only if you name them.
    */
   interface Assumptions {
     /** How far starts can move, earlier or later. */
@@ -380,8 +380,8 @@ declare namespace ZootropeDesign {
     /**
      * How far clocks can be off or jump, ahead or back. The search skews clocks only if you give this key.
      *
-     * A step back can make `Date.now()` negative. Such a run counts only if it also breaks with every clock an hour
-     * ahead.
+     * Setting a clock back can make `Date.now()` negative, which no real clock is. The search therefore reports such a
+     * run only if it also breaks when every clock starts an hour later.
      */
     skew?: Limit;
     /** Whether the search varies random numbers. */
@@ -408,9 +408,9 @@ declare namespace ZootropeDesign {
   }
 
   type WithTones<Plain> = Plain & {
-    /** The same, in green. */
+    /** Does the same, but draws in green. */
     good: Plain;
-    /** The same, in red. */
+    /** Does the same, but draws in red. */
     bad: Plain;
   };
 
@@ -429,8 +429,8 @@ declare namespace ZootropeDesign {
  * have getters, but no setters.
  *
  * Arguments, results and first values are copied. A message can't hold a function or a cycle, except in an error's
- * `cause`, which arrives without those parts. Within one participant, an object that is in two places stays one object,
- * also after a crash.
+ * `cause`, which arrives without those parts. If two fields of one participant refer to the same object, they still
+ * do after a crash.
  *
  * @see docs/designs/participants.md
  */
@@ -474,8 +474,8 @@ declare function caller(): ZootropeDesign.Participant;
  * Starts a function in a participant, or in each of an array, and passes that participant as `me`.
  *
  * Call it at the top level; during the run, use `sleep` or `setTimeout`. A design must start at least one participant,
- * and can't start ZooKeeper. The time can be a time of day, such as `'14:00:05'`. Write the earliest first, because the
- * run starts then, and write `'24:05'` for a time after midnight.
+ * and can't start ZooKeeper. The time can be a time of day, such as `'14:00:05'`. The run starts at the first such
+ * time, so put the earliest `at` first. For a time after midnight, write `'24:05'`.
  *
  * An error that nothing catches ends only that function, and is drawn. A programming mistake, such as a `TypeError`,
  * fails the design.
@@ -645,7 +645,7 @@ declare function quiet<Result>(work: () => Result): Result;
 declare function quiet<Result>(summary: string, work: () => Result): Result;
 
 /**
- * Crops the picture, or hides its times. With one time, the picture ends then.
+ * Crops the picture, or hides its times. If you give one time, the picture ends at that time.
  *
  * Call it at the top level. It never changes a verdict.
  */

@@ -16,8 +16,8 @@ export const resetsConnection = (lostAs: LostAs | undefined): boolean => lostAs 
 /** The options of {@link tryCalls}. */
 export interface TryCallsOptions {
   /**
-   * Decides latencies and random faults, and in `tryCalls` your code's random numbers. Without it, the seed is 7, and
-   * `tryCalls` tries a random fault under other seeds too.
+   * Seeds the latencies and the random faults. In `tryCalls`, it also seeds your code's random numbers. Without this
+   * option, the seed is 7, and `tryCalls` tries a random fault under other seeds too.
    */
   seed?: number;
   /**
