@@ -45,6 +45,16 @@ describe.each([
   });
 });
 
+test('a design in Latin-1 opens, and a warning names the reason for its lost letters', async () => {
+  const design = "at(0, participant('App'), () => note('Café'));";
+  const { exit, stderr } = await callZootrope('run', saved('latin.js', Buffer.from(design, 'latin1')));
+  expect({ exit, stderr }).toEqual({
+    exit: 0,
+    stderr: expect.stringMatching(/^.*latin\.js: warning: .* as UTF-8\.\n$/),
+  });
+  expect((await callZootrope('run', saved('utf8.js', design.replace('é', 'é\uFFFD')))).stderr).toBe('');
+});
+
 mkdirSync(join(folder, 'folder.txt'));
 const packed = saved('packed.txt', gzipSync('ana takes /lock'));
 const latin = Buffer.from('Café\n```zootrope\nana takes /lock\n```\n', 'latin1');

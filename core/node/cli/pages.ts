@@ -34,7 +34,7 @@ import {
 import { isDesign, largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
 import { pictureSuffix } from '../docs/picture-line.ts';
 import { designVerdictLine, verdictEdits, verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
-import { fileBytes, fileText } from '../wire/file-lines.ts';
+import { fileBytes, judgedText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { exitStatusOf, notTested, wordsOf } from '../../text/verdict.ts';
@@ -139,8 +139,8 @@ function checkPage(
 ): CheckedPage {
   const { file } = plan;
   const bytes = fileBytes(file, largestPageMb);
-  const page = fileText(file, bytes);
   if ((write || draw) && syntaxOf(file) !== 'html') requireKnownEncoding(file, bytes, write ? '--write' : '--draw');
+  const page = judgedText(file, bytes);
   const { figures, flawed } = figuresIn(plan, page);
   const lines = page.split('\n');
   const check = (figure: PageFigure, at: number): Checked => {
@@ -216,7 +216,7 @@ async function picturesOf(
   const { file } = plan;
   const results = checked.filter(({ isFence }) => isFence);
   if (results.length === 0) return new Map();
-  const text = fileText(file, bytes);
+  const text = judgedText(file, bytes);
   if (!draw && !text.includes(pictureSuffix)) return new Map();
   const fences = figuresIn(plan, text).figures.filter((figure) => 'before' in figure);
   const passed = results.map(

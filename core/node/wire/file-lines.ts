@@ -1,6 +1,8 @@
+import { isUtf8 } from 'node:buffer';
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { decodePieces, decodeText } from '../../text/decode.ts';
 import { UsageError } from '../../text/usage-error.ts';
+import { writeErr } from './terminal.ts';
 
 export interface FileLine {
   text: string;
@@ -55,6 +57,14 @@ export function fileText(name: string, bytes: Uint8Array): string {
   const text = decodeText(bytes);
   if (text.includes('\0')) throw notText(name);
   return text.trimEnd();
+}
+
+/** The same for a file that will be judged. It warns if letters were lost, because that can change the verdict. */
+export function judgedText(name: string, bytes: Uint8Array): string {
+  const text = fileText(name, bytes);
+  if (text.includes('\uFFFD') && !isUtf8(bytes))
+    writeErr(`zootrope: ${name}: warning: some bytes aren't UTF-8, and were read as \uFFFD. Save the file as UTF-8.\n`);
+  return text;
 }
 
 function notText(name: string): UsageError {
