@@ -53,7 +53,7 @@ test('the site still answers after them', async () => {
   onTestFinished(() => void site.close());
   const { port } = site.address() as AddressInfo;
   await sendStrayRequests(port);
-  expect((await fetch(`http://127.0.0.1:${port}/incidents.md`, { method: 'HEAD' })).status).toBe(200);
+  expect((await fetch(`http://127.0.0.1:${port}/README.md`, { method: 'HEAD' })).status).toBe(200);
 });
 
 test('so does a service', async () => {

@@ -47,7 +47,16 @@ export function createNameSearch(pages: readonly SearchedPage[]): (query: string
       ...reference.filter(({ section: [, heading, , , , names] }) => heading === name || names?.includes(name)),
       ...headed((heading) => isCodeLike(heading) && heading.toLowerCase() === lower),
       ...(isCodeLike(query) ? [...members, ...titled] : [...titled, ...members]),
-      ...headed((heading) => isCodeLike(query) && heading.startsWith(name)),
+      ...headed(
+        (heading) =>
+          isCodeLike(query) &&
+          heading
+            .split('.')
+            .concat(heading)
+            .some((part) => part.startsWith(name)),
+      ),
+      // A reader types the name of a variable, as in `zk.create`, where the heading has that of its type.
+      ...headed((heading) => /^\w+\.\w+$/.test(name) && heading.endsWith(name.replace(/^\w+/, ''))),
     ];
   };
 }

@@ -1,5 +1,5 @@
 import MiniSearch from 'minisearch';
-import type { SearchedPage, SearchEntry } from '../build/search-entry.ts';
+import type { SearchedPage, SearchedSection, SearchEntry } from '../build/search-entry.ts';
 import { createNameSearch, isCodeLike, type ManualPlace } from './find-name.ts';
 import { manualTermsIn } from './manual-terms.ts';
 import type { ManualSearch } from './merge-results.ts';
@@ -126,13 +126,19 @@ function rank(pages: readonly SearchedPage[], words: readonly Word[]): Match[] {
     .map(({ page, score }) => {
       const shares = page.sections.map((section) => shareIn({ page, section }, words));
       const share = Math.max(...shares);
-      // Where a title lists several subjects, the heading that has only the one that was asked for fits better.
-      const best = page.sections.filter((_, at) => shares[at] === share);
-      const section =
-        best.find(([, heading]) => manualTermsIn(heading).length <= words.length && share === 1) ?? best[0]!;
+      const section = narrowest(
+        page.sections.filter((_, at) => shares[at] === share),
+        words,
+      );
       return { page, section, share, score: score * (1 + sectionBoost * share) };
     })
     .sort(byScore);
+}
+
+/** Where a title lists several subjects, the shortest heading that has a word of the query fits best. */
+function narrowest(sections: readonly SearchedSection[], words: readonly Word[]): SearchedSection {
+  const headed = sections.filter(([, heading]) => words.some((word) => bestIn(manualTermsIn(heading), word) > 0));
+  return headed.toSorted(([, a], [, b]) => a.length - b.length)[0] ?? sections[0]!;
 }
 
 /** What a word is worth in the parts of a section, and in what its page is called. */

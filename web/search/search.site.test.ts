@@ -111,21 +111,22 @@ test.each([
   expect(found(query).slice(0, 2)).toContain(page);
 });
 
-test.each(['zooServiceOptions', 'fault.kill', 'withRetry', 'tryCalls', 'zootrope run', 'zk.create'])(
-  '“%s” leads to its heading in the reference, from any page',
-  (name) => {
-    for (const isInManual of [false, true]) {
-      const first = search(name, isInManual).entries.at(0);
-      expect([first?.title, first?.href]).toEqual([name, expect.stringContaining('manual-reference-')]);
-    }
-  },
-);
+test.each([
+  ['zooServiceOptions', 'manual-api-playwright.html#zooservicefixtureszooserviceoptions'],
+  ['fault.kill', 'manual-api-design.html#faultkill'],
+  ['withRetry', 'manual-api-machines.html#withretry'],
+  ['tryCalls', 'manual-api-testing.html#trycalls'],
+  ['zootrope run', 'manual-commands-run.html'],
+  ['zk.create', 'manual-api-client.html#zookeepercreate'],
+])('“%s” leads to its heading in the reference, from any page', (name, href) => {
+  for (const isInManual of [false, true]) expect(search(name, isInManual).entries.at(0)?.href).toBe(`./${href}`);
+});
 
 test.each([
   ['two replicas', /^manual-test-replicas/],
   ['jest', /^manual-test-node/],
   ['--seeds', /^manual-commands-/],
-  ['zooServiceOpti', /#zooserviceoptions$/],
+  ['zooServiceOpti', /#\w+zooserviceoptions$/],
   ['freeze my service', /^manual-test-faults/],
   ['totalCalls', /#retrypolicy$/],
   ['retryOn', /#retrypolicy$/],
@@ -155,7 +156,7 @@ test.each([
 });
 
 test('a task that sounds like a symptom shows its guide among the first three', () => {
-  expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-connect.html#connect-with-tls');
+  expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-connect.html#use-a-key-store');
   expect(found('two replicas').slice(0, 3)).toContain('manual-test-replicas');
 });
 

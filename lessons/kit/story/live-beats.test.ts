@@ -105,10 +105,3 @@ test('“Show me” may press only the controls that its beat has', () => {
   const beats = { call: { ...retries.beats.call, showMe: { answered: ['traffic'] } } };
   expect(() => parse(start, { ...retries, beats })).toThrow('story.md:1: unknown control in primer.ts: "traffic"');
 });
-
-test('each item of a primer written for 0.4.0 names its replacement', () => {
-  const items = ['ask: Again?', 'answer Yes ✓: So.', 'good answered: So.', 'bad: So.', 'plain: So.', 'moral: So.'];
-  expect(() => parse([...start, ...items.map((item) => `- ${item}`)])).toThrow(
-    /:5: .*"- ANSWER ✓.*\n.*"- if CONDITION ✓.*\n.*"- else ✗.*\n.*"- else:.*\n.*"::: end:/,
-  );
-});

@@ -24,7 +24,7 @@ const keywords: Readonly<Record<string, string>> = {
   'manual-test-playwright':
     'test my lock code, integration test, fake ZooKeeper, mock ZooKeeper, fault injection, chaos, CI',
   'manual-test-faults': 'freeze my service in a test',
-  'manual-test-http': `test my retry code, unit test, mock server, fake timers, fault injection, axios, fetch, undici, HTTP client, SDK,
+  'manual-test-http': `test my retry code, test my circuit breaker, unit test, mock server, fake timers, fault injection, axios, fetch, undici, HTTP client, SDK,
     request hangs, response body stalls, stream cut, socket hang up, connection reset or refused, Retry-After header`,
 };
 
