@@ -34,7 +34,10 @@ function inOrder(site: SearchResults, manual: ManualResults, isInManual: boolean
   if (manual.fits && !site.fits) return pages;
   // The manual's own search says more exactly where to look than a whole topic does.
   if (manual.fits && site.entries[0]?.kind === 'guide') return joined([pages[0]!, ...fitting], pages.slice(1), 3);
-  return joined(site.entries, pages, manual.fits ? 2 : site.entries.length);
+  if (!manual.fits) return joined(site.entries, pages, site.entries.length);
+  // If the site's search has found the same page, the section of that page takes its place.
+  const entries = site.entries.map((entry) => (placeOf(entry) === placeOf(pages[0]!) ? pages[0]! : entry));
+  return joined(entries, pages, 2);
 }
 
 /** @param rivalAt the place for the best of `trailing`, which may be what was meant. */

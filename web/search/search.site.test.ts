@@ -157,7 +157,7 @@ test.each([
 
 test('a task that sounds like a symptom shows its guide among the first three', () => {
   expect(found('use a key store for TLS').slice(0, 3)).toContain('manual-client-connect.html#use-a-key-store');
-  expect(found('two replicas').slice(0, 3)).toContain('manual-test-replicas');
+  expect(found('two replicas').slice(0, 3)).toContainEqual(expect.stringMatching(/^manual-test-replicas/));
 });
 
 test('every lesson and primer is the first result for its name', () => {

@@ -45,6 +45,8 @@ describe.each(ends)('%s', (end) => {
   // Copied, because linked code would find the repository's XState.
   for (const path of ['package.json', 'dist/core', 'dist/lessons'])
     cpSync(join(root, path), join(project, 'node_modules/zootrope', path), { recursive: true });
+  const inspector = 'node_modules/@statelyai/inspect';
+  cpSync(join(root, inspector), join(project, inspector), { recursive: true });
   const others = Object.keys(ours.dependencies).filter((name) => name !== 'xstate');
   for (const name of [...others, '@types']) link(`node_modules/${name}`, name);
   link('lessons', 'zootrope/lessons');
@@ -52,7 +54,11 @@ describe.each(ends)('%s', (end) => {
   const zootrope = (...args: string[]) => nodeIn(project, 'node_modules/zootrope/dist/core/node/cli.js', ...args);
 
   test.for(guides)('the examples of the guide %s do what it says', needs(startableZooKeeper), async (guide) => {
-    const replaced = { zootrope: join(project, 'node_modules/zootrope'), xstate: join(root, end) };
+    const replaced = {
+      zootrope: join(project, 'node_modules/zootrope'),
+      xstate: join(root, end),
+      '@statelyai/inspect': join(project, inspector),
+    };
     expect(await followPage(readPage(`docs/${guide}.md`), false, replaced)).toEqual([]);
   });
 
