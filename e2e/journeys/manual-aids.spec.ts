@@ -102,7 +102,7 @@ test(
     await page.goto('manual-contents.html');
     await page.goto('manual-testing.html#with-jest');
     await expect(page).toHaveURL(/manual-test-node\.html#/);
-    await expect(page.getByRole('heading', { name: /Jest/ }).first()).toBeInViewport();
+    await expect(headingOf(page, 'Use Jest')).toBeInViewport();
     await page.goBack();
     await expect(page).toHaveURL(/manual-contents\.html$/);
 

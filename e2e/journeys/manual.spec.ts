@@ -12,7 +12,10 @@ const read = (file: string) => readFileSync(join(site, file), 'utf8');
 /** The site's pages, without the addresses that only redirect to one. */
 const built = (start = '') =>
   readdirSync(site).filter(
-    (file) => file.startsWith(start) && file.endsWith('.html') && !read(file).includes('<title>This page has moved'),
+    (file) =>
+      file.startsWith(start) &&
+      file.endsWith('.html') &&
+      !/<script>location\.replace\(|<title>This page has moved/.test(read(file)),
   );
 
 test('an author sees a live figure and the lines to copy on one screen', async ({ page, baseURL }) => {

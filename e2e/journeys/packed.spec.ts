@@ -196,7 +196,7 @@ test('two charges from a page', async ({ page, zooService }) => {
 for (const type of ['module', 'commonjs'])
   test(`the Playwright fixtures work in a project of type ${type}`, ({ launchOptions }) => {
     const folder = installed();
-    link(folder, 'valibot', 'xstate', 'yaml', 'playwright');
+    link(folder, 'valibot', 'xstate', 'yaml', '@resvg', 'playwright');
     cpSync(join(repository, 'e2e/fixtures/playwright/own-ensemble'), folder, { recursive: true });
     const config = {
       use: { launchOptions },
@@ -361,7 +361,7 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
 
 test('the service takes a page’s own requests, as its guide says', async ({ launchOptions }) => {
   const folder = installed();
-  link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', 'playwright');
+  link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', '@resvg', 'playwright');
   cpSync(join(repository, 'e2e/fixtures/playwright/page-requests'), folder, { recursive: true });
   const site = await servePage({ '/checkout': readFileSync(join(folder, 'checkout.html')) }, '');
   const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
