@@ -5,6 +5,7 @@ import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { SendRecord, Trace } from '../../trace/record.ts';
 import { followRecordings } from '../recording/recordings.ts';
+import { hostNowMs } from '../recorder/host-clock.ts';
 import { preciseDateMs } from '../wire/date-ms.ts';
 
 /** Every time in this file's results is on the test's clock. */
@@ -30,7 +31,12 @@ export interface ProcessEvent {
 }
 
 export interface RecordedSenders {
-  /** Call it once for each request, in order. @param port the remote port of its connection. */
+  /**
+   * Call it once for each request, in order.
+   *
+   * @param port the remote port of its connection.
+   * @param arrivalMs on the host's clock, because the test's clock can be off by more than a request takes to arrive.
+   */
   find(port: number | undefined, arrivalMs: number): RecordedRequest | undefined;
   events: ProcessEvent[];
   /** The process of each ZooKeeper session. */
@@ -45,7 +51,9 @@ const mostLocks = 4;
 
 /** @param folder that of `ZOOTROPE_RECORD`. @param startedAtMs zero on the test's clock, in milliseconds since 1970. */
 export function recordedSenders(folder: string, startedAtMs: number): RecordedSenders {
-  const testZeroMs = Number(process.hrtime.bigint()) / 1e6 - (preciseDateMs() - startedAtMs);
+  // In this order, a delay between the two readings moves recorded causes earlier, and never after their effects.
+  const elapsedMs = preciseDateMs() - startedAtMs;
+  const testZeroMs = hostNowMs() - elapsedMs;
   const recordings = followRecordings(folder);
   try {
     const trace = recordings.trace({ fromMs: testZeroMs, withRequests: true });
@@ -71,6 +79,7 @@ function requestFinder(trace: Trace, shiftMs: number): RecordedSenders['find'] {
   const sends = recordsOfKind(trace, 'send');
   const unmatched = new Set(sends.filter(({ message }) => message.type === 'http'));
   const retrySteps = stepsOfMachine(trace, 'retry');
+  const { zeroMs } = trace.header.recording!;
 
   function describe({ actor, atMs, message }: SendRecord): RecordedRequest {
     const name = participantOf(actor);
@@ -97,7 +106,7 @@ function requestFinder(trace: Trace, shiftMs: number): RecordedSenders['find'] {
   return (port, arrivalMs) => {
     const send = [...unmatched].findLast(
       ({ message, atMs }) =>
-        message['port'] === port && atMs + shiftMs >= 0 && atMs + shiftMs <= arrivalMs + clockSlackMs,
+        message['port'] === port && atMs + shiftMs >= 0 && zeroMs + atMs <= arrivalMs + clockSlackMs,
     );
     if (!send) return undefined;
     unmatched.delete(send);

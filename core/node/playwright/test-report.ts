@@ -9,6 +9,7 @@ import type { CallsResult } from '../calls/result.ts';
 import type { ServiceHost } from '../calls/service-host.ts';
 import type { TestVerdict } from '../serve/trial/outcome.ts';
 import type { TestContext, TrialHistory, TrialReport } from '../serve/trial/test-context.ts';
+import { hostNowMs } from '../recorder/host-clock.ts';
 import { preciseDateMs } from '../wire/date-ms.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
 import type { ServiceListener } from './forward-requests.ts';
@@ -71,7 +72,11 @@ export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now())
       listener = to;
     },
     onRequest(request, response) {
-      arriving.set(request, { atMs: preciseDateMs() - startedAtMs, port: request.socket.remotePort });
+      arriving.set(request, {
+        atMs: preciseDateMs() - startedAtMs,
+        hostMs: hostNowMs(),
+        port: request.socket.remotePort,
+      });
       return listener?.onRequest(request, response);
     },
     onAdmitted(request, id) {

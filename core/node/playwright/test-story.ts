@@ -23,6 +23,8 @@ import { clockSlackMs, recordedSenders, type ProcessEvent, type RecordedRequest 
 export interface Arrival {
   /** On the test's clock. */
   atMs: number;
+  /** The same instant on the host's monotonic clock, which the recordings share. */
+  hostMs: number;
   /** The remote port of its connection. */
   port: number | undefined;
   /** Set if a check of requests has identified its sender. */
@@ -55,7 +57,7 @@ export function testStory(
   for (const { id, ended } of ownRequestsOf(seen.run!.trace).values()) {
     const arrival = arrivals.get(id);
     if (!arrival) continue;
-    const request = recorded?.find(arrival.port, arrival.atMs);
+    const request = recorded?.find(arrival.port, arrival.hostMs);
     if (request) sentMs.set(id, request.atMs);
     const { process } = request ?? {};
     const own = holdings.findLast(
