@@ -59,6 +59,11 @@ mkdirSync(join(folder, 'folder.txt'));
 const packed = saved('packed.txt', gzipSync('ana takes /lock'));
 const latin = Buffer.from('Café\n```zootrope\nana takes /lock\n```\n', 'latin1');
 
+test('a page in Latin-1 gets one warning about its encoding', async () => {
+  const { stderr } = await callZootrope('check', saved('once.md', latin));
+  expect(stderr.match(/Save the file as UTF-8/g)).toHaveLength(1);
+});
+
 test.each([
   ['a binary text', ['run', packed], 'is not a text file'],
   ['UTF-16 without a mark', ['run', saved('wide.txt', Buffer.from('ana', 'utf16le'))], 'save it as UTF-8'],

@@ -34,7 +34,7 @@ import {
 import { isDesign, largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
 import { pictureSuffix } from '../docs/picture-line.ts';
 import { designVerdictLine, verdictEdits, verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
-import { fileBytes, judgedText } from '../wire/file-lines.ts';
+import { fileBytes, fileText, judgedText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { exitStatusOf, notTested, wordsOf } from '../../text/verdict.ts';
@@ -216,7 +216,7 @@ async function picturesOf(
   const { file } = plan;
   const results = checked.filter(({ isFence }) => isFence);
   if (results.length === 0) return new Map();
-  const text = judgedText(file, bytes);
+  const text = fileText(file, bytes);
   if (!draw && !text.includes(pictureSuffix)) return new Map();
   const fences = figuresIn(plan, text).figures.filter((figure) => 'before' in figure);
   const passed = results.map(
