@@ -1,6 +1,7 @@
 /** Stored traces, logs and command lines, given to `zootrope`. `runs.json` names the release's files, or unpacked traces. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
+import { TextDecoder } from '@exodus/bytes/encoding-lite.js';
 import { fieldsOf, setOf } from './compare.ts';
 import type { Probe } from './probe.ts';
 import { jsonOf, type Ended, type Project } from './project.ts';
@@ -40,9 +41,18 @@ export function commandLine(release: Release, project: Project): Probe[] {
 async function runCommand(project: Project, args: readonly string[]): Promise<Observation> {
   const [command, operand = ''] = args;
   if (command === 'figure') return drawingOf(await project.zootrope(args));
-  const ended = await project.zootrope([...args, '--json']);
+  const ended = await withMigration(project, [...args, '--json']);
   if (command === 'break') return /\.[jt]s$/.test(operand) ? designSearchOf(project, operand, ended) : searchOf(ended);
   return command === 'run' && !/\.(txt|js|ts)$/.test(operand) ? verdictsOf(ended) : reportOf(ended);
+}
+
+/** The changelog's migration for a file in Windows-1252: when a command refuses the file, its owner saves it as UTF-8. */
+async function withMigration(project: Project, args: readonly string[]): Promise<Ended> {
+  const ended = await project.zootrope(args);
+  const file = /line \d+ of (\S+) is not in UTF-8/.exec(ended.said)?.[1];
+  if (file === undefined) return ended;
+  writeFileSync(project.path(file), new TextDecoder('windows-1252').decode(readFileSync(project.path(file))));
+  return project.zootrope(args);
 }
 
 function drawingOf({ exit, stdout, said }: Ended): Observation {

@@ -4,7 +4,7 @@ import { serve, serverCounts, tickTimeRangeMs, type ServeSettings } from '../ser
 import { controlsOf } from '../serve/trial/control-port.ts';
 import { largestScriptMb, readScript } from '../serve/trial/fault-script.ts';
 import { startTrial, type Trial } from '../serve/trial/trial.ts';
-import { fileBytes, fileText } from '../wire/file-lines.ts';
+import { fileBytes, exactText } from '../wire/file-lines.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
 import { asUsage, UsageError } from '../../text/usage-error.ts';
 import { whenToldToStop } from './exit-status.ts';
@@ -54,7 +54,7 @@ function whyNoTurns(options: Options): string | undefined {
 }
 
 function startScriptedTrial(settings: ServeSettings, { script, check: claims = [] }: Options): Promise<Trial> {
-  const text = script === undefined ? '' : fileText(script, fileBytes(script, largestScriptMb));
+  const text = script === undefined ? '' : exactText(script, fileBytes(script, largestScriptMb));
   const faults = readScript(text, script ?? '', serverNames(settings.servers));
   if (script !== undefined && faults.length === 0) writeErr(`zootrope: ${script} has no faults\n`);
   for (const claim of claims) asUsage('--check: ', () => readClaim(claim));

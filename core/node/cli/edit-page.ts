@@ -1,16 +1,6 @@
 import { decoderFor } from '../../text/decode.ts';
 import { editLines, type LineEdit } from '../docs/page-lines.ts';
-import { UsageError } from '../../text/usage-error.ts';
 import { updateFile } from './update-file.ts';
-
-/** @throws {UsageError} if the page has bytes that can't be decoded, since writing it back would replace them. */
-export function requireKnownEncoding(file: string, bytes: Buffer, flag: string): void {
-  try {
-    decoderFor(bytes, true).decode(bytes);
-  } catch {
-    throw new UsageError(`${file} is not in UTF-8, and ${flag} would damage it; save it as UTF-8`);
-  }
-}
 
 /**
  * Edits a page, and keeps its encoding, byte order mark and line endings.

@@ -45,23 +45,34 @@ describe.each([
   });
 });
 
-test('a design in Latin-1 opens, and a warning names the reason for its lost letters', async () => {
-  const design = "at(0, participant('App'), () => note('Café'));";
-  const { exit, stderr } = await callZootrope('run', saved('latin.js', Buffer.from(design, 'latin1')));
-  expect({ exit, stderr }).toEqual({
-    exit: 0,
-    stderr: expect.stringMatching(/^.*latin\.js: warning: .* as UTF-8\.\n$/),
-  });
-  expect((await callZootrope('run', saved('utf8.js', design.replace('é', 'é\uFFFD')))).stderr).toBe('');
-});
-
 mkdirSync(join(folder, 'folder.txt'));
 const packed = saved('packed.txt', gzipSync('ana takes /lock'));
-const latin = Buffer.from('Café\n```zootrope\nana takes /lock\n```\n', 'latin1');
+const inLatin1 = (name, text) => saved(name, Buffer.from(text, 'latin1'));
+const latin = inLatin1('latin.md', 'Café\n```zootrope\nshop pays the bank\nexpect 1 charge\n```\n');
+/** The claim is false, but would hold if both accented letters were read as the same replacement character. */
+const design =
+  "const app = participant('App');\nat(0, app, (me) => (me.word = 'é'));\nclaim('Same.', () => app.word === 'è');\n";
+const latinDesign = inLatin1('latin.js', design);
 
-test('a page in Latin-1 gets one warning about its encoding', async () => {
-  const { stderr } = await callZootrope('check', saved('once.md', latin));
-  expect(stderr.match(/Save the file as UTF-8/g)).toHaveLength(1);
+test('check reads a page in Latin-1 whose figures lose no letter', async () => {
+  expect(await callZootrope('check', latin)).toMatchObject({ exit: 0, stderr: '' });
+});
+
+test.each(['run', 'check'])('%s takes a replacement character that is written in UTF-8', async (command) => {
+  const file = saved('utf8.js', design.replace(/[éè]/g, '\uFFFD'));
+  expect(await callZootrope(command, file)).toMatchObject({ exit: 0, stderr: '' });
+});
+
+test.each([
+  ...['run', 'check', 'break', 'figure'].map((command) => [`a design for ${command}`, [command, latinDesign]]),
+  ['a fence', ['check', inLatin1('fence.md', `~~~js zootrope\n${design.replace('\n', ' ')}~~~\n`)]],
+  ['an element', ['check', inLatin1('element.html', '<zootrope-figure>\nzoë takes /lock</zootrope-figure>')]],
+  ['an included design', ['check', saved('including.md', '~~~js zootrope\n<!--@include: ./latin.js-->\n~~~\n')]],
+  ['a page for figure', ['figure', inLatin1('drawn.md', '\nCafé\n')]],
+  ['a fault script', ['serve', '--port', '0', '--script', inLatin1('faults.txt', '\n1 s: expire zoë')]],
+])('%s in Latin-1 is refused, with the first line that would lose a letter', async (_what, args) => {
+  const stderr = expect.stringMatching(/^zootrope: line 2 of \S+ is not in UTF-8; save the file as UTF-8\n$/);
+  expect(await callZootrope(...args)).toMatchObject({ exit: 2, stdout: '', stderr });
 });
 
 test.each([
@@ -77,7 +88,7 @@ test.each([
     'is damaged at line',
   ],
   ['half a header', ['open', saved('b.ndjson', clientTrace.slice(0, 50))], 'line 1: the header is cut short'],
-  ['a page that --write would damage', ['check', '--write', saved('latin.md', latin)], 'is not in UTF-8'],
+  ['a page that --write would damage', ['check', '--write', latin], 'is not in UTF-8'],
   ['a pattern without a match', ['open', join(folder, '*.nothing')], 'matches no file'],
 ])('%s is a 2 and one line', expectRefusal);
 

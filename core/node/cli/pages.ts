@@ -34,7 +34,7 @@ import {
 import { isDesign, largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
 import { pictureSuffix } from '../docs/picture-line.ts';
 import { designVerdictLine, verdictEdits, verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
-import { fileBytes, fileText, judgedText } from '../wire/file-lines.ts';
+import { exactText, fileBytes, fileText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { exitStatusOf, notTested, wordsOf } from '../../text/verdict.ts';
@@ -43,7 +43,7 @@ import type { Options } from './options.ts';
 import { ownFigures, planPages, type AssembledFigure, type PagePlan, type PlacedFlaw } from './page-plan.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
-import { editPage, requireKnownEncoding } from './edit-page.ts';
+import { editPage } from './edit-page.ts';
 import { checkPictures, drawPictures, type PictureRemark, type TakenFiles } from './page-pictures.ts';
 import { ChangedFileError } from './update-file.ts';
 import { drawnPage, FenceError } from '../docs/fence-figure.ts';
@@ -139,9 +139,12 @@ function checkPage(
 ): CheckedPage {
   const { file } = plan;
   const bytes = fileBytes(file, largestPageMb);
-  if ((write || draw) && syntaxOf(file) !== 'html') requireKnownEncoding(file, bytes, write ? '--write' : '--draw');
-  const page = judgedText(file, bytes);
+  const isRewritten = (write || draw) && syntaxOf(file) !== 'html';
+  const page = isRewritten ? exactText(file, bytes) : fileText(file, bytes);
   const { figures, flawed } = figuresIn(plan, page);
+  // A letter that is lost in a page's prose does no harm, but one that is lost in a figure could change its verdict.
+  for (const source of new Set(figures.filter(hasReplacementCharacter).flatMap((figure) => sourcesOf(figure, file))))
+    exactText(source, source === file ? bytes : fileBytes(source, largestPageMb));
   const lines = page.split('\n');
   const check = (figure: PageFigure, at: number): Checked => {
     const place = placeOf(figure, file);
@@ -205,6 +208,17 @@ function checkPage(
 function placeOf(figure: PageFigure, page: string): Pick<Checked, 'file' | 'line' | 'origins'> {
   const file = 'file' in figure ? figure.file : page;
   return { file, line: figure.line, ...('origins' in figure && { origins: figure.origins }) };
+}
+
+function hasReplacementCharacter(figure: PageFigure): boolean {
+  const texts = 'attributes' in figure ? [figure.content, ...figure.attributes.values()] : [figure.text];
+  return texts.some((text) => text.includes('\uFFFD'));
+}
+
+/** @returns the files in which a figure's lines are written. */
+function sourcesOf(figure: PageFigure, page: string): string[] {
+  const { file, origins = [] } = placeOf(figure, page);
+  return [file, ...origins.map((origin) => origin.replace(/:\d+$/, ''))];
 }
 
 /** Checks the pictures under a page's fences, or draws them. It finds the fences again, since `--write` may have moved them. */

@@ -5,7 +5,7 @@ import { globalUses } from '../../authoring/sandbox/global-uses.ts';
 import { readDesign } from '../../embedding/fence/design-spec.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { projectFile } from '../own-machine/project-file.ts';
-import { fileBytes, judgedText, withFileErrors } from '../wire/file-lines.ts';
+import { fileBytes, exactText, withFileErrors } from '../wire/file-lines.ts';
 
 export interface DesignAccess {
   /** The file that has the fence. */
@@ -25,7 +25,7 @@ export function readDesignFile(name: string, { page, onFile }: DesignAccess): { 
   checkName(relative(folder, file), `${name} is a link to a file that`);
   if (!statSync(file).isFile()) throw new UsageError(`${name} is not a file`);
   onFile?.(file);
-  const source = judgedText(name, fileBytes(file, largestDesignMb));
+  const source = exactText(name, fileBytes(file, largestDesignMb));
   if (!isDesignCode(source))
     throw new UsageError(
       `${name} is not a design; a design calls participant(…) and at(…) without declaring or importing them`,

@@ -5,7 +5,7 @@ import { readFence } from '../../embedding/fence/read-spec.ts';
 import { prepareFor } from '../../authoring/language/index.ts';
 import { parseText } from '../../authoring/language/parse/parse-text.ts';
 import { isHeader } from '../../trace/ndjson.ts';
-import { checkSize, fileBytes, judgedText } from '../wire/file-lines.ts';
+import { checkSize, fileBytes, exactText } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { fencesIn } from './fences.ts';
 import { replaceEach } from './page-lines.ts';
@@ -53,7 +53,7 @@ export async function readFigureText(file: string, content?: string): Promise<st
 
 /** @returns what is in a file, or on standard input for `-`. @throws {UsageError} when it cannot be read. */
 export async function readContent(file: string): Promise<string> {
-  return judgedText(locationOf(file).file, file === '-' ? await standardInput() : fileBytes(file, largestPageMb));
+  return exactText(locationOf(file).file, file === '-' ? await standardInput() : fileBytes(file, largestPageMb));
 }
 
 async function standardInput(): Promise<Buffer> {

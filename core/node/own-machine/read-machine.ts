@@ -4,7 +4,7 @@ import { parse } from 'node:path';
 import { createMachine, type AnyStateMachine } from 'xstate';
 import type { Diagram, PlacedDiagram } from '../../pictures/statechart/diagram.ts';
 import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
-import { fileBytes, fileText } from '../wire/file-lines.ts';
+import { fileBytes, exactText } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { diagramOf } from './diagram.ts';
 import { placeAndAdvice } from './import-failure.ts';
@@ -38,7 +38,7 @@ export async function readMachine(request: LoadRequest): Promise<string> {
 async function loadFile(request: LoadRequest): Promise<ImportedModule> {
   const { file, name } = request;
   if (isJson(file))
-    return { exports: { default: JSON.parse(fileText(name, fileBytes(file, largestJsonMb))) as object } };
+    return { exports: { default: JSON.parse(exactText(name, fileBytes(file, largestJsonMb))) as object } };
   const { usesDesignGlobals } = await import('./uses-design-globals.ts');
   if (usesDesignGlobals(readFileSync(file, 'utf8')))
     throw new UsageError(`${name} is a design, not a machine; use "zootrope figure ${name}", or a "js zootrope" fence`);

@@ -1,8 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { decodePieces, decodeText } from '../../text/decode.ts';
+import { decodePieces, decoderFor, decodeText } from '../../text/decode.ts';
 import { UsageError } from '../../text/usage-error.ts';
-import { writeErr } from './terminal.ts';
 
 export interface FileLine {
   text: string;
@@ -59,11 +57,19 @@ export function fileText(name: string, bytes: Uint8Array): string {
   return text.trimEnd();
 }
 
-/** The same for a file that will be judged. It warns if letters were lost, because that can change the verdict. */
-export function judgedText(name: string, bytes: Uint8Array): string {
+/**
+ * The same for a file that is run or rewritten, where a lost letter could change a verdict or damage the file.
+ *
+ * @throws {UsageError} also if a byte can't be decoded.
+ */
+export function exactText(name: string, bytes: Uint8Array): string {
   const text = fileText(name, bytes);
-  if (text.includes('\uFFFD') && !isUtf8(bytes))
-    writeErr(`zootrope: ${name}: warning: some bytes aren't UTF-8, and were read as \uFFFD. Save the file as UTF-8.\n`);
+  try {
+    decoderFor(bytes, true).decode(bytes);
+  } catch {
+    const line = text.slice(0, text.indexOf('\uFFFD')).split('\n').length;
+    throw new UsageError(`line ${line} of ${name} is not in UTF-8; save the file as UTF-8`);
+  }
   return text;
 }
 
