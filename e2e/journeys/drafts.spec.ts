@@ -9,7 +9,7 @@ test.use({ reducedMotion: 'reduce' });
 
 const exercise = 'two-holders.html#14';
 const code = (page: Page) => page.getByRole('textbox', { name: 'What Ana and Bo run' });
-const text = (page: Page) => page.getByRole('textbox', { name: 'Your text' });
+const text = (page: Page) => page.getByRole('textbox', { name: 'Your scenario' });
 const drafts = (page: Page) => page.getByRole('combobox', { name: 'Your drafts' });
 const runs = (page: Page) => page.getByRole('list', { name: 'Your runs' });
 const branch = (fault: string) => `explore.html#/two-holders/as-written?do=${fault}`;

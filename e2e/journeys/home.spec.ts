@@ -155,7 +155,7 @@ test('sentences are run, and lead to the page for writing them', async ({ page }
   await page.keyboard.type('the report checks tokens');
   await expect(page.getByText('Not true.')).toBeVisible();
   await page.getByRole('link', { name: 'Open this run' }).click();
-  await expect(page.getByRole('textbox', { name: 'Your text' })).toContainText('the report checks tokens');
+  await expect(page.getByRole('textbox', { name: 'Your scenario' })).toContainText('the report checks tokens');
 });
 
 test('words that only look like a run still find pages', async ({ page }) => {

@@ -55,7 +55,7 @@ test('from a text to every freeze, and back with one of them', { tag: '@engines'
   const { width } = (await own.boundingBox())!;
   await own.click({ position: { x: width / 5, y: 1 } });
   await expect(said(page)).toContainText(': a late write');
-  await page.getByRole('link', { name: 'Open as text' }).click();
+  await page.getByRole('link', { name: 'Open as a scenario' }).click();
   await expect(page.getByRole('textbox')).toContainText(/s: pause ana for (60 s|1 min)/);
   expect(trouble).toEqual([]);
 });

@@ -54,6 +54,6 @@ test('a page says when its worker fails to load, and recovers once it loads', as
     await expect(page.getByText('a script failed to load').first(), path).toBeVisible();
   }
   await page.unrouteAll();
-  await page.getByRole('textbox', { name: 'Your text' }).fill('ana takes the lock, works 2 s');
+  await page.getByRole('textbox', { name: 'Your scenario' }).fill('ana takes the lock, works 2 s');
   await expect(page.getByText('a script failed to load')).toHaveCount(0);
 });

@@ -2,7 +2,7 @@
 import { expect, type Page } from 'playwright/test';
 import { loadEditor, textOf } from './editor.ts';
 
-export const field = (page: Page) => page.getByRole('textbox', { name: 'Your text' });
+export const field = (page: Page) => page.getByRole('textbox', { name: 'Your scenario' });
 export const verdict = (page: Page) => page.locator('.saying').getByRole('heading');
 /** While the reader types, the previous verdict stays on screen, in grey. It may have the same words as the next one. */
 export const currentVerdict = (page: Page) => page.locator('.saying:not(.old)').getByRole('heading');

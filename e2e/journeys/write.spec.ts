@@ -371,7 +371,7 @@ test('an outage in one’s own words gets the nearest example, and a verdict onl
 }) => {
   const own = 'Our worker held the Redis lock during a 45 s GC pause.\nThen pgbouncer restarted.';
   await open(page, own);
-  const nearest = page.getByRole('region', { name: 'Not your text' });
+  const nearest = page.getByRole('region', { name: 'Not your scenario' });
   await expect(nearest).toContainText('take the lock on Redis');
   await expect(nearest).toContainText('What can’t be simulated');
   await expect(nearest.locator('svg text').first()).toBeVisible();
@@ -386,8 +386,8 @@ test('an outage in one’s own words gets the nearest example, and a verdict onl
 
 test('a corrected typo is shown as the reader’s own text', async ({ page }) => {
   await open(page, late.replace('pause', 'puase'));
-  await expect(page.getByRole('region', { name: /^Your text, changed/ })).toContainText('2 s: pause ana for 20 s');
-  await page.getByRole('button', { name: 'Use this text' }).click();
+  await expect(page.getByRole('region', { name: /^Your scenario, changed/ })).toContainText('2 s: pause ana for 20 s');
+  await page.getByRole('button', { name: 'Use this scenario' }).click();
   await expectText(page, late);
 });
 

@@ -56,7 +56,7 @@ test('the error, both pictures and both pages give a charge the same time', () =
   expect(drawn.map((markup) => markup.includes(`>${time}<`))).toEqual([true, true, true, true]);
   const [, sent] = /(\d+\.\d\d s) .*sends/.exec(message)!;
   expect(drawn[0]).toContain(`>${sent}<`);
-  expect(resultOf('many payments').errors[0]!.message).toMatch(/The text’s 500 s is \d+\.\d\d s here/);
+  expect(resultOf('many payments').errors[0]!.message).toMatch(/The scenario’s 500 s is \d+\.\d\d s here/);
 });
 
 test.each(['late write', 'no rival'])('both pictures show the expiry inside the payment: %s', (title) => {

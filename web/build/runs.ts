@@ -73,7 +73,7 @@ export function excerptOf(excerpt: Excerpt): Timeline {
 export function writtenRun(name: string): Timeline {
   const text = exampleTexts.find((example) => example.name === name)?.text ?? '';
   const figure = cached(['text', text], undefined, () => run(text).figure);
-  if (!figure) throw new Error(`there is no run of the text "${name}"`);
+  if (!figure) throw new Error(`there is no run of the scenario "${name}"`);
   return figure;
 }
 

@@ -111,7 +111,7 @@ function unappliedSettings({ script: { settings }, run }: TextRun): string[] {
       ? []
       : [`The simulation has ${counted(simulated, 'servers')}, and the real run was given ${servers}.`]),
     ...(named.length > 0
-      ? [`Only the simulation has the text’s ${formatList(named)}. A real ensemble keeps its own.`]
+      ? [`Only the simulation has the scenario’s ${formatList(named)}. A real ensemble keeps its own.`]
       : []),
   ];
 }

@@ -119,7 +119,7 @@ test.each([
   ['00:00:01: restart iOS', 'comes back when its fault ends'],
   ['when iOS writes: kill iOS until 00:01', 'needs a length'],
   ['iOS works until 00:01', 'Only a fault'],
-  ['kill BackfillJob', '“BackfillJob”; this text has "Billing A", iOS'],
+  ['kill BackfillJob', '“BackfillJob”; this scenario has "Billing A", iOS'],
   ['kill Billing A', 'needs quotes: kill "Billing A"'],
   [`kill "${'long '.repeat(7)}"`, '1 to 32 characters'],
   [`note at 1 s: ${'x'.repeat(121)}`, 'at most 120 characters'],

@@ -52,7 +52,7 @@ export class SearchEvidence {
     const unjudged = {
       code: 'unjudged',
       says: `The search couldn’t judge ${counted(this.#unjudged, 'runs')}, which were cut short or left an expectation undecided.`,
-      advice: 'Use shorter times or fewer calls, and tie the text’s own faults to events.',
+      advice: 'Use shorter times or fewer calls, and tie the scenario’s own faults to events.',
     };
     return [
       ...searchGaps(report),

@@ -14,7 +14,7 @@ export function readAt(at: string, { lesson, beatMs, figure }: ResolvedRun, endM
   const end = timeIn(at) === undefined ? formatTimeOfDay((figure.clockMs ?? 0) + Math.floor(endMs)) : `${endMs} ms`;
   if (atMs !== undefined) throw new UsageError(`--at ${at} is after the end of the figure, which is at ${end}`);
   if (!beatMs)
-    throw new UsageError(`for ${lesson ? 'this run' : 'a text'}, --at takes a time such as 12s, not "${at}"`);
+    throw new UsageError(`for ${lesson ? 'this run' : 'a scenario'}, --at takes a time such as 12s, not "${at}"`);
   if (!/^\d+$/.test(at)) throw new UsageError(`--at takes a time, such as 12s, or the number of a beat, not "${at}"`);
   return asUsage(`--at ${at}: `, () => beatMs(Number(at)));
 }

@@ -23,7 +23,7 @@ function reopen(trace: Trace, options: Omit<RunOptions, 'seed'>): ReopenedText {
   const { header, records } = trace;
   if (header.ownCode) return reopenOwnCode(trace, options.draws ?? true);
   const { script, setup, diagnostics } = parse(header.text ?? '');
-  if (!setup) throw new UsageError(`line ${diagnostics[0]!.line} of the text: ${diagnostics[0]!.message}`);
+  if (!setup) throw new UsageError(`line ${diagnostics[0]!.line} of the scenario: ${diagnostics[0]!.message}`);
   if (header.world === 'live') {
     const warning = replayWarning(header, firstMismatch(realSetupOf(script, setup).actors, records));
     return { ...judgeRealRun(trace, options), replayWarning: warning };

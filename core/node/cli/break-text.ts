@@ -27,10 +27,10 @@ async function breakText(
   content: string,
   { json, another = [], longer, ...others }: Options,
 ): Promise<number> {
-  refuse(others, ['out'], 'a text; add the lines that it prints, and use "zootrope figure"');
+  refuse(others, ['out'], 'a scenario; add the lines that it prints, and use "zootrope figure"');
   const [unsupported] = Object.keys(others);
   if (unsupported !== undefined)
-    throw new UsageError(`--${unsupported} goes with a lesson; in a text, write a line for it`);
+    throw new UsageError(`--${unsupported} goes with a lesson; in a scenario, write a line for it`);
   const text = await readText(file, content);
   const played = withProgress((bar) => run(text, { simulate: simulateShowing(bar) }));
   if (played.diagnostics.length > 0) {

@@ -62,11 +62,11 @@ function startScriptedTrial(settings: ServeSettings, { script, check: claims = [
 }
 
 function checkForm([file, extra]: string[], options: Options): void {
-  if (extra !== undefined) throw new UsageError(`"serve" takes one text, and was also given "${extra}"`);
-  if (/^\d+$/.test(file ?? '')) throw new UsageError(`"serve" takes a text; for a port, write --port ${file}`);
+  if (extra !== undefined) throw new UsageError(`"serve" takes one scenario, and was also given "${extra}"`);
+  if (/^\d+$/.test(file ?? '')) throw new UsageError(`"serve" takes a scenario; for a port, write --port ${file}`);
   const taken = file === undefined ? flagsIn('serve', 'serve/ensemble', 'serve/test') : flagsIn('serve', 'serve/http');
   const stray = flagsOf('serve').find((flag) => options[flag] !== undefined && !taken.includes(flag));
-  const form = file === undefined ? '"serve FILE.txt"' : 'a simulated ZooKeeper, not to the service of a text';
+  const form = file === undefined ? '"serve FILE.txt"' : 'a simulated ZooKeeper, not to the service of a scenario';
   if (stray) throw new UsageError(`--${stray} applies only to ${form}`);
 }
 

@@ -34,7 +34,7 @@ export async function serveText(file: string, options: Options, control: number 
   const { result, gaps } = await review();
   // A text without `expect` needs only its faults to hit, and no harm to be seen.
   const verdict =
-    result.status === 'unknown' ? holdsUnless(gaps, 'The text expects nothing, and no harm was seen.') : undefined;
+    result.status === 'unknown' ? holdsUnless(gaps, 'The scenario expects nothing, and no harm was seen.') : undefined;
   const words = verdict ? wordsOf(verdict) : `${result.holds ? 'Holds. ' : ''}${result.why}`;
   const summary = `${result.story}\n\n${words}`.replace(/^\n+/, '');
   writeOut(`${json ? JSON.stringify(result) : summary}\n`);

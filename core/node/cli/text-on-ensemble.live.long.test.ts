@@ -261,7 +261,7 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
         .map((text) => [text, "\\d+: a live run can't inject"]),
       [`${twoWriters}\n1 s: restart the server for 2 s`, "4: a live run can't inject"],
       ['ana takes /lock, works 1 s\non Redis', '2: .* another lock service'],
-      ['web calls api', '1: .* this text has none'],
+      ['web calls api', '1: .* this scenario has none'],
     ];
     for (const [text, says] of refused) {
       const stderr = expect.stringMatching(`^zootrope: .*txt:${says}.*\n$`);

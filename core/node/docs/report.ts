@@ -29,7 +29,7 @@ export function diagnosticLines({ played }: Pick<Proof, 'played'>, place: TextLo
   return played.diagnostics.map(({ line, message, headline = message, notes = [], suggestion, replacesText }) => {
     const says = replacesText ? [headline, ...notes].join('\n  ') : message;
     const [first = '', ...more] = suggestion?.split('\n') ?? [];
-    const what = replacesText ? 'try this for the whole text' : 'try';
+    const what = replacesText ? 'try this for the whole scenario' : 'try';
     const tip = more.length === 0 ? first : ['', first, ...more].join('\n    ');
     return `${fileAndLine(place, line)}: ${says}${suggestion === undefined ? '' : `\n  ${what}: ${tip}`}`;
   });

@@ -48,10 +48,10 @@ function playLesson(name: string, { seed, set: knobs = [], decide = [], ...optio
 
 function playText(text: string | TextRun, { seed = '7', set = [], decide = [], simulate }: RunChanges): ResolvedRun {
   if (set.length + decide.length > 0)
-    throw new UsageError('knobs and decisions apply only to lessons; in a text, write them as sentences');
+    throw new UsageError('knobs and decisions apply only to lessons; in a scenario, write them as sentences');
   const played = typeof text === 'string' ? run(text, { seed: readSeed(seed), simulate }) : text;
   const [problem] = played.diagnostics;
-  if (problem) throw new UsageError(`line ${problem.line} of the text: ${problem.message}`);
+  if (problem) throw new UsageError(`line ${problem.line} of the scenario: ${problem.message}`);
   return textRun(played);
 }
 

@@ -71,7 +71,7 @@ describe.each(examples)('%s', (example, kind) => {
   test('becomes link forms for --decide, or is refused', () => {
     const decide = () => decisionsInSentence(`1 s: ${example}`, serverNames(servers)).map(parseDecision);
     if (target === 'work') expect(decide).toThrow(`a lesson can't inject "${example}"`);
-    else if (target === 'message') expect(decide).toThrow(`"${example}" works only in a text`);
+    else if (target === 'message') expect(decide).toThrow(`"${example}" works only in a scenario`);
     else expect(decide()).toMatchObject(faults.map((fault) => ({ fault })));
   });
 
@@ -125,7 +125,7 @@ test.each([
 });
 
 test('a refusal offers work that hangs only where it can be injected', () => {
-  expect(describeRefusal('live', 'restart')).toMatch(/; in a text: ana's work hangs$/);
+  expect(describeRefusal('live', 'restart')).toMatch(/; in a scenario: ana's work hangs$/);
   for (const driver of ['simulator', 'serve'] as const)
     expect(describeRefusal(driver, 'restart')).not.toContain('hang');
 });

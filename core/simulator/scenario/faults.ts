@@ -612,7 +612,7 @@ export function describeRefusal(driver: FaultDriver, fault: string): string {
   });
   // Only a text has work that can hang.
   const ofWork = driver === 'simulator' ? [] : injectableKinds(driver, 'work');
-  supported.push(...ofWork.map((kind) => `in a text: ${faultKinds[kind].sentences![0]!.example}`));
+  supported.push(...ofWork.map((kind) => `in a scenario: ${faultKinds[kind].sentences![0]!.example}`));
   return `${driverNames[driver]} can't inject "${fault}". It supports, ${supported.join('; ')}`;
 }
 

@@ -92,7 +92,7 @@
     {#if text === undefined}
       <a class="quiet compact" href="./{lesson}.html{location.search}#{atlas.beat}">Back to the lesson</a>
     {:else}
-      <a class="quiet compact" href="./write.html{textFragment(text)}">Back to your text</a>
+      <a class="quiet compact" href="./write.html{textFragment(text)}">Back to your scenario</a>
     {/if}
     <button type="button" class="quiet compact" onclick={share}><span aria-live="polite">{shared}</span></button>
     <button type="button" class="quiet compact" onclick={save}>Save the picture</button>

@@ -5,13 +5,13 @@
   const { text, failure }: { text: string; failure: string } = $props();
 </script>
 
-<h1>There is no map of this text</h1>
+<h1>There is no map of this scenario</h1>
 {#if failure}
-  <p role="alert">The runs failed: {failure}. <a href="./write.html{textFragment(text)}">Back to your text</a></p>
+  <p role="alert">The runs failed: {failure}. <a href="./write.html{textFragment(text)}">Back to your scenario</a></p>
 {:else}
   <p>
     A map shows every start and length of a fault that lasts, such as “2 s: pause ana for 20 s”.
-    <a href="./write.html{textFragment(text)}">Add one to your text</a>
+    <a href="./write.html{textFragment(text)}">Add one to your scenario</a>
   </p>
 {/if}
 

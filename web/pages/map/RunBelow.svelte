@@ -38,7 +38,9 @@
     {/if}
   </p>
   {#if shown}
-    <a class="quiet link" href={shown.href}>{shown.sheet.text === undefined ? 'Explore this run' : 'Open as text'}</a>
+    <a class="quiet link" href={shown.href}>
+      {shown.sheet.text === undefined ? 'Explore this run' : 'Open as a scenario'}
+    </a>
   {/if}
   <div class="figure">
     {#if shown}<Figure figure={shown.figure} title="{shown.sheet.title}. {describeSpot(shown)}" />{/if}

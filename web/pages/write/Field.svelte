@@ -121,7 +121,7 @@
     <Editor
       bind:this={editor}
       bind:view
-      label="Your text, one sentence per line"
+      label="Your scenario, one sentence per line"
       describedBy="how errors keys"
       placeholder={example}
       isInvalid={diagnostics.length > 0 && !isWriting}

@@ -80,7 +80,7 @@
 
   async function apply([decision]: Decision[]): Promise<void> {
     ({ textWithFault } = await request({ text, decision: decision! }));
-    if (textWithFault === undefined) problem ||= 'No sentence can add that fault to this text.';
+    if (textWithFault === undefined) problem ||= 'No sentence can add that fault to this scenario.';
     else if (isReady) onput(textWithFault);
   }
 </script>

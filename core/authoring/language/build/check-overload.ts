@@ -98,7 +98,7 @@ function resourceProblem(resource: Participant, { clients, resources, spellings 
     return 'A queue needs a capacity: add “serves 5 calls at a time”';
   if (hasAny(actions, 'bucket') && !hasAny(actions, 'allow'))
     return 'A token bucket needs a rate limit: add “allows 5 calls a second”';
-  if (isBreaker(resource) && resources.find(isBreaker) !== resource) return 'A text has one breaker';
+  if (isBreaker(resource) && resources.find(isBreaker) !== resource) return 'A scenario has one breaker';
   const withPermits = resources.filter((other) => hasAny(other.actions, 'permit'));
   return withPermits.indexOf(resource) > 0 ? 'The same thing is said twice' : undefined;
 }

@@ -60,7 +60,7 @@ function checkName({ line }: SourceLine, name: string, { setup, servers, service
   return diagnosticAt(
     line,
     'unknown-name',
-    `Unknown name “${setup.naming.spellingOf(name) ?? name}”; this text has ${known}`,
+    `Unknown name “${setup.naming.spellingOf(name) ?? name}”; this scenario has ${known}`,
   );
 }
 
@@ -74,7 +74,7 @@ function checkEvent(source: SourceLine, event: ScriptEvent, scope: Scope): Diagn
     return diagnosticAt(
       line,
       'unknown-name',
-      `Who? This text has ${names.map((id) => typedName(id, scope.setup)).join(', ')}`,
+      `Who? This scenario has ${names.map((id) => typedName(id, scope.setup)).join(', ')}`,
     );
   const unknown = isGroup || who === 'nobody' ? undefined : checkName(source, who, scope);
   if (unknown) return unknown;
@@ -83,9 +83,9 @@ function checkEvent(source: SourceLine, event: ScriptEvent, scope: Scope): Diagn
   if (does !== 'hold' && path === undefined) return undefined;
   const locks = paths.join(', ');
   if (path === undefined)
-    return paths.length > 1 ? diagnosticAt(line, 'unknown-name', `Which lock? This text has ${locks}`) : undefined;
+    return paths.length > 1 ? diagnosticAt(line, 'unknown-name', `Which lock? This scenario has ${locks}`) : undefined;
   if (paths.includes(path)) return undefined;
-  return diagnosticAt(line, 'unknown-name', `There is no ${path} here; this text has ${locks}`);
+  return diagnosticAt(line, 'unknown-name', `There is no ${path} here; this scenario has ${locks}`);
 }
 
 function checkCallEvents(statement: ScheduledFault | Expectation, setup: Setup): Diagnostic | undefined {
@@ -226,7 +226,7 @@ const topicExamples: Readonly<Record<Topic, string>> = {
 };
 
 export function needsTopic(line: number, topic: Topic): Diagnostic {
-  const message = `That needs a text that begins like “${topicExamples[topic]}”`;
+  const message = `That needs a scenario that begins like “${topicExamples[topic]}”`;
   return diagnosticAt(line, topic === 'pay' ? 'needs-payment' : 'inapplicable', message);
 }
 
@@ -248,10 +248,10 @@ function checkPossible(line: number, what: Observable, setup: Setup, topic: Topi
     return inapplicable('There is no lock here');
   if (setup.sources && topic === 'call' && !isInTopic)
     return inapplicable(
-      'This text is about calls: expect something like “no throttled call” or “nobody waits longer than 5 s”',
+      'This scenario is about calls: expect something like “no throttled call” or “nobody waits longer than 5 s”',
     );
   if (topic === 'stand' && ['worker', 'holder', 'falseHolder'].includes(what))
-    return inapplicable('This text is about an election: write “expect no false leader”');
+    return inapplicable('This scenario is about an election: write “expect no false leader”');
   const itsTopic = topics.find((other) => observables[other].includes(what))!;
   return isInTopic ? undefined : needsTopic(line, itsTopic);
 }

@@ -180,7 +180,7 @@ function checkClient(
     return diagnosticAt(
       line,
       code,
-      `This text is about ${noun}, and two topics can’t be simulated together. Write a text for each`,
+      `This scenario is about ${noun}, and two topics can’t be simulated together. Write a scenario for each`,
     );
   }
   if (stray)
@@ -265,7 +265,7 @@ function checkLocks(script: Script, { clients, resources }: Participants): Diagn
   const locks = lockPaths(clients).length;
   const hasTtl = findInAny(clients, 'take')?.leaseMs !== undefined;
   const invalid = (line: number, message: string) => [diagnosticAt(line, 'invalid-action', message)];
-  const needsOneLock = 'That needs a text with exactly one lock';
+  const needsOneLock = 'That needs a scenario with exactly one lock';
   return [
     ...resources.flatMap(({ line, actions }) => {
       if (locks !== 1 && (findAction(actions, 'check') ?? findAction(actions, 'permit')))
@@ -276,10 +276,10 @@ function checkLocks(script: Script, { clients, resources }: Participants): Diagn
       if (locks !== 1 && findAction(actions, 'stopWhen')) return invalid(line, needsOneLock);
       if (findAction(actions, 'giveUp') && !findAction(actions, 'take'))
         return invalid(line, `${typedName(name, script)} waits for no lock`);
-      if (hasTtl && locks > 1) return invalid(line, 'A text can have only one lock with a TTL');
+      if (hasTtl && locks > 1) return invalid(line, 'A scenario can have only one lock with a TTL');
       if (releasesUnheld(actions))
         return invalid(line, `${typedName(name, script)} lets go of a lock without holding it`);
-      return locks > limits.locks ? diagnosticAt(line, 'limit', `A text has at most ${limits.locks} locks`) : [];
+      return locks > limits.locks ? diagnosticAt(line, 'limit', `A scenario has at most ${limits.locks} locks`) : [];
     }),
   ];
 }
@@ -332,7 +332,7 @@ function checkResource(
     return invalid('Only a lock that the callers take has permits; a service “serves 5 calls at a time”');
   const known = allActions(clients).flatMap((action) => objectOf(action) ?? []);
   if (name === 'breaker' || known.includes(name) || (name === 'lock' && known.includes('/lock'))) return undefined;
-  const message = `There is no ${typed(name)} here; this text has ${[...new Set(known)].map(typed).join(', ')}`;
+  const message = `There is no ${typed(name)} here; this scenario has ${[...new Set(known)].map(typed).join(', ')}`;
   return diagnosticAt(line, 'unknown-name', message);
 }
 

@@ -25,7 +25,7 @@ export function checkServiceSupport(script: Script, id: PresetId): Diagnostic[] 
     diagnostics.push(diagnosticAt(line, code, message));
   };
   const locks = lockPaths(clients).length + Number(clients.some(({ actions }) => actions[0]!.does === 'stand'));
-  if (locks !== 1) reject(clients.at(-1)!.line, `On ${service}, a text has one lock`);
+  if (locks !== 1) reject(clients.at(-1)!.line, `On ${service}, a scenario has one lock`);
   const lifetime = hasNoTtl(id) ? 'lasts as long as its connection' : 'has a TTL, as in “ttl 10 s”';
   reject(
     lines.sessionTimeoutMs,

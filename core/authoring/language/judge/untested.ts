@@ -45,7 +45,7 @@ const usualAdvice = {
   'fault-hits-nothing': 'Move the fault to a time when its target is busy, or remove it.',
   'fault-never-comes': 'Tie the fault to an event that happens, or give it a time.',
   'cut-short': 'Use shorter times or fewer calls.',
-  'nothing-to-judge': 'Change the text so that this work happens, or expect something else.',
+  'nothing-to-judge': 'Change the scenario so that this work happens, or expect something else.',
   'not-at-risk': 'Expect something that the fault can break.',
   interrupted: 'Run it again, and let it finish.',
   unobserved: 'Check that in a simulation, which sees everything.',
@@ -110,7 +110,7 @@ function gapsOfRun({ script, cut }: JudgedScript, run: RunView, setup: Setup): U
   const idle = run.trace.header.ownCode ? undefined : whyIdleRun(run, setup);
   return idle === undefined
     ? []
-    : [gapAt(line, 'nothing-to-judge', idle, 'Change the text so that this work happens.')];
+    : [gapAt(line, 'nothing-to-judge', idle, 'Change the scenario so that this work happens.')];
 }
 
 /** An expectation of harm gives no all-clear, so none of this applies to it. */
@@ -287,7 +287,7 @@ export const needsBreaker = (claim: Assertion): boolean =>
 
 /** @returns a sentence if an expectation is about something that this run doesn't have, so that no run could test it. */
 function whyPointless(claim: Assertion, setup: Setup): string | undefined {
-  if (needsBreaker(claim) && !hasBreaker(setup)) return 'This text has no breaker.';
+  if (needsBreaker(claim) && !hasBreaker(setup)) return 'This scenario has no breaker.';
   const needsLimit = 'counter' in claim ? claim.counter.id === 'throttledCall' : claim.event.does === 'throttle';
   if (needsLimit && !setup.workers) return 'Nothing can be throttled: the service has no capacity and no rate limit.';
   if ('counter' in claim) return undefined;

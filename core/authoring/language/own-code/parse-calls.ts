@@ -20,7 +20,7 @@ export class CallsTextError extends Error {
   readonly code: Problem['code'];
 
   constructor({ line, message, code }: Problem) {
-    super(`line ${line} of the text: ${message}`);
+    super(`line ${line} of the scenario: ${message}`);
     this.line = line;
     this.reason = message;
     this.code = code;

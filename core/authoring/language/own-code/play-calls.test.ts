@@ -42,7 +42,10 @@ test.each([
   ['', 'app calls the model'],
   ['ana takes /lock', 'app calls the model'],
   ['shop pays the bank, tries 3 times', 'Your code decides how often to try'],
-  ['shop pays the bank\nshop uses a key', 'line 2 of the text: Your code decides whether to send an Idempotency-Key'],
+  [
+    'shop pays the bank\nshop uses a key',
+    'line 2 of the scenario: Your code decides whether to send an Idempotency-Key',
+  ],
   ['web calls api\napi calls db', 'not a chain'],
   ['web calls api\nthe breaker opens after 5 failures for 30 s', 'belongs in your code'],
   ['web calls api\nexpect the breaker opens', 'expect at most 10 calls'],

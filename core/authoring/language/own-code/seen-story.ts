@@ -51,6 +51,6 @@ function clockNote({ script, setup, run }: TextRun): string[] {
   );
   const limits = [...new Set(limitsMs)]
     .filter(Number.isFinite)
-    .map((atMs) => ` The text’s ${formatDuration(atMs)} is ${run!.instant(atMs)} here.`);
+    .map((atMs) => ` The scenario’s ${formatDuration(atMs)} is ${run!.instant(atMs)} here.`);
   return [`Times count from the start of the test.${limits.join('')}`];
 }

@@ -69,7 +69,9 @@ export function decisionsInSentence(text: string, servers: readonly string[]): s
   if (colon !== 1 || time?.kind !== 'time') throw new RangeError(`"${text}" needs a time, as in "2 s: ${what}"`);
   const { type, targets } = fault;
   if (canInject('simulator', type, 'message'))
-    throw new RangeError(`"${what}" works only in a text; a lesson names the message, as in drop:bo>server-1:exists:2`);
+    throw new RangeError(
+      `"${what}" works only in a scenario; a lesson names the message, as in drop:bo>server-1:exists:2`,
+    );
   const isSupported = (target: FaultTarget) => target !== 'work' && canInject('simulator', type, target);
   if (!targets.every((name) => isSupported(classifyTarget(type, name))))
     throw new RangeError(describeRefusal('simulator', what));

@@ -37,7 +37,7 @@ export function checkLength(text: string): Diagnostic | undefined {
   const { lines, characters } = limits;
   const count = normalizedLines(text.slice(0, 2 * characters)).length;
   if (text.length <= characters && count <= lines) return undefined;
-  const message = `That’s too long: a text has at most ${lines} lines and ${characters} characters`;
+  const message = `That’s too long: a scenario has at most ${lines} lines and ${characters} characters`;
   return diagnosticAt(Math.min(count, lines + 1), 'limit', message);
 }
 
@@ -86,14 +86,14 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
   }
   if ('note' in sentence) {
     if (script.notes?.length === limits.notes)
-      throw new ParseError('limit', `A text has at most ${limits.notes} notes`);
+      throw new ParseError('limit', `A scenario has at most ${limits.notes} notes`);
     script.notes = [...(script.notes ?? []), sentence.note].sort((a, b) => a.atMs - b.atMs);
     return;
   }
   const on = 'declaration' in sentence ? sentence.on : 'setting' in sentence ? sentence.setting.on : undefined;
   if (on) {
     if ((settings.on ??= on) !== on)
-      throw new ParseError('invalid-setting', `A text runs on one service, and this one is on ${settings.on}`);
+      throw new ParseError('invalid-setting', `A scenario runs on one service, and this one is on ${settings.on}`);
     lines.on ??= line;
   }
   if ('declaration' in sentence)

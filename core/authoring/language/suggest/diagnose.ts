@@ -48,7 +48,7 @@ function offerTranslation({ line, message, notes, lines }: Translation): Diagnos
   const [error] = errors.values();
   if (error) {
     const { message: why } = withNotes(explain(error, lines, parseText(lines.join('\n')).script));
-    return { ...diagnostic, notes: [...notes, `With it, the text doesn’t run yet: ${why}`] };
+    return { ...diagnostic, notes: [...notes, `With it, the scenario doesn’t run yet: ${why}`] };
   }
   const suggestion = lines.map((written, at) => corrections.get(at + 1)?.text ?? written).join('\n');
   const more = [...corrections.values()].flatMap((correction) => correction.notes);

@@ -49,7 +49,7 @@
         <button
           type="button"
           class="link"
-          title="Write it into the text"
+          title="Write it into the scenario"
           disabled={isStale}
           onclick={() => onput(text)}
         >

@@ -140,7 +140,7 @@
       if (choices.length > 0) list = { ...rest, ...place, choices };
       else
         notice =
-          answer.diagnostics.length > 0 ? 'Correct the text first, or use an example.' : 'Nothing else fits here.';
+          answer.diagnostics.length > 0 ? 'Correct the scenario first, or use an example.' : 'Nothing else fits here.';
     }, report);
   }
 

@@ -21,16 +21,16 @@
   let failure = $state('');
 
   const forOwnText = {
-    heading: 'Your text, changed so that it runs',
-    button: 'Use this text',
-    figure: 'The run of the changed text',
-    announcement: 'Your text doesn’t run yet. The figure shows a changed text that does.',
+    heading: 'Your scenario, changed so that it runs',
+    button: 'Use this scenario',
+    figure: 'The run of the changed scenario',
+    announcement: 'Your scenario doesn’t run yet. The figure shows a changed scenario that does.',
   };
   const forExample = {
-    heading: 'Not your text: the nearest example that runs',
+    heading: 'Not your scenario: the nearest example that runs',
     button: 'Use this example',
     figure: 'The example’s run, not yours',
-    announcement: 'Your text doesn’t run. The figure shows the nearest example.',
+    announcement: 'Your scenario doesn’t run. The figure shows the nearest example.',
   };
   const words = $derived(nearest?.isOwn ? forOwnText : forExample);
 
