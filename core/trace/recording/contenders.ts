@@ -71,7 +71,7 @@ export class Contenders {
     contender.lease ??= this.#histories.leaseOf(contender.owner);
     if (change === 'deleted') this.#delete(contender, at);
     else this.#date(contender.created, at);
-    if (change !== 'present') return this.#hear(change === 'created' ? contender.created : contender.deleted!, at);
+    if (change !== 'present') return this.#hear(contender, change, at);
     for (const other of this.#all)
       if (sequenceOf(other.path) > sequenceOf(path) && (other.deleted?.entry.atMs ?? Infinity) >= at)
         this.#date(contender.created, other.created.entry.atMs - justBeforeMs);
@@ -185,8 +185,12 @@ export class Contenders {
     return { id: this.#histories.nextId(), atMs, body: { kind: 'znode', change, path, zxid: 0, owner: '' } };
   }
 
-  #hear(change: Change, heardMs: number): void {
+  #hear(contender: Contender, kind: 'created' | 'deleted', heardMs: number): void {
+    const change = contender[kind]!;
     change.heardMs = heardMs;
+    // Changes can get the same date, and then their ids order them. A client may have told of this one ahead of earlier ones.
+    if (kind === 'created') change.entry.id = this.#histories.nextId();
+    if (contender.deleted) contender.deleted.entry.id = this.#histories.nextId();
     for (const other of this.#changes())
       if ((other.heardMs ?? -Infinity) > heardMs) change.entry.atMs = Math.min(change.entry.atMs, other.entry.atMs);
     this.#dateEarlierOnes(change);

@@ -26,7 +26,7 @@ export interface MachinePlace extends CastMember {
 }
 
 export interface Entry {
-  /** Grows in the order in which entries are made. */
+  /** Orders the entries of one instant. It grows in the order in which entries are made, or in which the observer confirms them. */
   id: number;
   atMs: number;
   /** Absent for the server's entries. */

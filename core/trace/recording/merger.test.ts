@@ -146,6 +146,18 @@ describe('the line', () => {
     expect(told).toEqual(['created', 'ana/lock', 'created', 'deleted', 'bo/lock']);
   });
 
+  test('changes in the server’s order, even if a client learns of a later change first', () => {
+    const { scene, ana, turn } = holding();
+    const bo = scene.start('bo');
+    const waiting = bo.enter(bo.connect());
+    scene.delete(waiting.znode, 300);
+    ana.release(turn, 300);
+    scene.wait(500);
+    const deleted = scene.trace().records.filter((record) => record.kind === 'znode' && record.change === 'deleted');
+    // In the other order, Bo would seem to have had a turn.
+    expect(deleted.map(({ path }) => path)).toEqual([waiting.znode, turn.znode]);
+  });
+
   test('keeps a contender whose name the recorder has hidden', () => {
     const scene = new Scene();
     scene.observe({ observer: 'watching' });
