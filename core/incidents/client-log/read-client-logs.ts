@@ -80,8 +80,8 @@ function readFile({ name, lines, file }: LogFile, options: ReadOptions, offMs: n
     const next = headingOf(line);
     heading = next ?? heading;
     if (line === '' || next !== undefined) continue;
-    const readTimestamp = stampReaders.get(pod ?? '') ?? timestampReader({ nearMs, aheadMs });
-    if (!stampReaders.has(pod ?? '')) stampReaders.set(pod ?? '', readTimestamp);
+    let readTimestamp = stampReaders.get(pod ?? '');
+    if (!readTimestamp) stampReaders.set(pod ?? '', (readTimestamp = timestampReader({ nearMs, aheadMs })));
     const stamp = readTimestamp(line);
     const isJson = line.startsWith('{');
     const rest = stamp && !isJson ? unwrapAfterTimestamp(line.slice(stamp.end)) : { source: undefined, text: line };

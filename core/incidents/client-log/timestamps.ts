@@ -168,20 +168,25 @@ function minuteOf(time: string, column: number, { atMs, knownBy, zone }: ParsedT
   return { text, column, atMs: atMs - 1000 * Number(seconds) - partMs(part), knownBy, zone };
 }
 
+/** This runs for nearly every line of a large log. V8 compares a slice faster than it runs `startsWith`. */
 function atSameMinute(line: string, { text, column, atMs, knownBy, zone }: Minute): Timestamp | undefined {
-  if (!line.startsWith(text, column)) return undefined;
   const from = column + text.length;
-  const digit = (at: number) => line.charCodeAt(at) - 48;
-  const isDigit = (at: number) => digit(at) >= 0 && digit(at) <= 9;
-  if (!isDigit(from) || !isDigit(from + 1)) return undefined;
-  let ms = 10_000 * digit(from) + 1000 * digit(from + 1);
+  if (line.slice(column, from) !== text) return undefined;
+  let ms = 10_000 * digitAt(line, from) + 1000 * digitAt(line, from + 1);
+  if (Number.isNaN(ms)) return undefined;
   let end = from + 2;
   const mark = line.charCodeAt(end);
   if (mark === comma || mark === dot)
-    for (let unit = 100; isDigit(++end); unit /= 10) if (unit >= 1) ms += unit * digit(end);
+    for (let unit = 100, digit; (digit = digitAt(line, ++end)) >= 0; unit /= 10) if (unit >= 1) ms += unit * digit;
   return zone === '' || line.startsWith(zone, end)
     ? { atMs: atMs + ms, knownBy, from: column, end: end + zone.length }
     : undefined;
+}
+
+/** @returns NaN for any other character. */
+function digitAt(line: string, at: number): number {
+  const digit = line.charCodeAt(at) - 48;
+  return digit >= 0 && digit <= 9 ? digit : NaN;
 }
 
 const [comma, dot] = [44, 46];

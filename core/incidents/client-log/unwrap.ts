@@ -41,9 +41,8 @@ export function unwrap(line: string): Unwrapped {
  * ` and the like on cloud platforms.
  */
 export function unwrapAfterTimestamp(text: string): Unwrapped {
-  const [cloud, instance] =
-    /^ (?:\[(APP\/[^\]]+)\] ?(?:OUT|ERR) |(app\[[\w.-]+\]): )/.exec(text)?.filter(Boolean) ?? [];
-  if (cloud !== undefined) return { source: instance, text: text.slice(cloud.length) };
+  const cloud = /^ (?:\[(APP\/[^\]]+)\] ?(?:OUT|ERR) |(app\[[\w.-]+\]): )/.exec(text);
+  if (cloud) return { source: cloud[1] ?? cloud[2], text: text.slice(cloud[0].length) };
   if (text.includes(']: ')) {
     const [all, host, process] = /^:? ?([\w.-]+) ([\w./@-]+\[\d+\]): ?/.exec(text) ?? [];
     if (all !== undefined) return { source: `${host} ${process}`, text: text.slice(all.length) };

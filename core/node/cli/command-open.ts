@@ -31,8 +31,6 @@ import { temporaryStore } from '../incident/temporary-store.ts';
 import { fastText } from '../wire/fast-text.ts';
 import { writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
-import { incidentJson, incidentPage, incidentPicture, lessonReference, whyLine } from './incident-output.ts';
-import { lessonsForLog } from './lessons-for-log.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { progress, waitingFor, withProgress } from './progress.ts';
@@ -43,13 +41,16 @@ export async function openCommand(paths: string[], options: Options): Promise<nu
     throw new UsageError('"open" takes files or folders of a ZooKeeper server: zootrope open DATADIR/version-2');
   const { store, close } = temporaryStore();
   try {
-    return report(await filesIn(paths, options, store), paths, options);
+    return await report(await filesIn(paths, options, store), paths, options);
   } finally {
     close();
   }
 }
 
-function report(sources: IncidentSources, paths: string[], options: Options): number {
+/** This module imports every lesson, which takes a while, and the diagnosis of a client's log needs none of them. */
+const loadOutput = () => import('./incident-output.ts');
+
+async function report(sources: IncidentSources, paths: string[], options: Options): Promise<number> {
   if (!hasHistory(sources)) return reportClientLogs(sources, paths, options);
   const query = queryOf(options, sources.clients.length > 0);
   const history = readAll(sources, query);
@@ -64,14 +65,17 @@ function report(sources: IncidentSources, paths: string[], options: Options): nu
     if (onlyLogsAnswer && !isFiltered) return reportClientLogs(sources, paths, options);
     throw new UsageError(whyNoIncidents(history, isFiltered ? readAll(sources, { path: () => true }) : undefined));
   }
+  const { incidentJson, incidentPage, incidentPicture, whyLine } = await loadOutput();
+  const savePicture = (out: string): void =>
+    saveText(out, /\.svg$/i.test(out) ? incidentPicture(first, history) : incidentPage(first, history));
   if (options.json) {
-    if (options.out !== undefined) savePicture(options.out, first, history);
+    if (options.out !== undefined) savePicture(options.out);
     writeOut(`${JSON.stringify(incidentJson(incidents, history))}\n`);
     return 0;
   }
   writeOut(`${reportLines(reportOf(first, history), whyLine(first)).join('\n')}\n`);
   const out = options.out ?? freeName();
-  savePicture(out, first, history);
+  savePicture(out);
   writeOut(`The picture: ${out}\n${othersIn(incidents, history)}`);
   showFile(out);
   return 0;
@@ -156,14 +160,14 @@ function readClientOption(given: string): ClientOption {
 }
 
 /** With only clients' logs, we can still say why a session was lost. */
-function reportClientLogs(sources: IncidentSources, paths: string[], { json }: Options): number {
+async function reportClientLogs(sources: IncidentSources, paths: string[], { json }: Options): Promise<number> {
   const logs = diagnoseSources(sources);
   const notes = skippedIn(sources);
   const summary = summariseLogs(logs);
   const errors = quoteUnknownErrors(logs);
   const quotes = errors ? [errors.heading, ...errors.quotes.map(({ text, where }) => `  - “${text}” (${where})`)] : [];
   if (!summary) {
-    const why = logs.length > 0 ? explainNoDiagnosis(logs) : [whyNoHistory(paths, sources.servers.others)];
+    const why = logs.length > 0 ? await explainNoDiagnosis(logs) : [whyNoHistory(paths, sources.servers.others)];
     throw new UsageError([[...why, ...fewNotes(notes)].join('; '), ...quotes].join('\n'));
   }
   const clients = logs.flatMap(({ name, main, judgement }) =>
@@ -175,11 +179,12 @@ function reportClientLogs(sources: IncidentSources, paths: string[], { json }: O
   return 0;
 }
 
-function explainNoDiagnosis(logs: readonly DiagnosedClient[]): string[] {
+async function explainNoDiagnosis(logs: readonly DiagnosedClient[]): Promise<string[]> {
   const titles = logs.map(({ title }) => title);
   const why = `${formatFirst(titles, 3)}: ${whyNoDiagnosis(logs)}`;
   if (logs.some(({ isRecognised }) => isRecognised))
     return [why, 'who held a lock is in the server’s files: add its version-2 folder'];
+  const [{ lessonReference }, { lessonsForLog }] = await Promise.all([loadOutput(), import('./lessons-for-log.ts')]);
   const matching = lessonsForLog(logs.map(({ excerpt }) => excerpt).join('\n'));
   return [why, ...matching.map((lesson) => `its words match ${lessonReference(lesson)}`)];
 }
@@ -213,10 +218,6 @@ function readAll(sources: IncidentSources, query: HistoryQuery): ServerHistory {
       bar.update(`${Math.round(100 * part)} %, ${new Date(atMs).toISOString()}`, part);
     return readSources(sources, { ...query, decodeText: fastText(), onProgress });
   });
-}
-
-function savePicture(out: string, named: NamedIncident, history: ServerHistory): void {
-  saveText(out, /\.svg$/i.test(out) ? incidentPicture(named, history) : incidentPage(named, history));
 }
 
 /** The default name never overwrites an existing file. */

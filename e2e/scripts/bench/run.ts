@@ -7,6 +7,7 @@
  *   locks    zootrope/client on a real ZooKeeper, beside node-zookeeper-client and kazoo: lock cycles with 1, 10 and 50
  *            contending, and reading 900 kB
  *   trace    reading and checking a trace, beside JSON.parse
+ *   open     `zootrope open` on two client logs of about 28 MB
  *   scrub    the browser's CPU time for a step on the stage and for a drag of its timeline, in Explore and in a lesson
  *   write    the time from a keystroke or a drag on write.html to the painted figure
  *   live     a running primer with fifty clients: CPU time a frame (target 6 ms), from a press to its paint (50 ms), the heap
@@ -26,8 +27,8 @@
  *   overlaps only when named, since it takes 15 minutes: whether two clients hold one lock when links between three real
  *            servers fail, beside kazoo and Curator, and whether holders doubt when nothing fails
  *
- * --against compares `locks`, `frame`, `take`, `scrub`, `press`, `drag`, `calls`, `recording`, `embeds` and `designs` with another
- * checkout, which must be built. --no-build uses dist/site as it is.
+ * --against compares `locks`, `open`, `frame`, `take`, `scrub`, `press`, `drag`, `calls`, `recording`, `embeds` and `designs` with
+ * another checkout, which must be built. --no-build uses dist/site as it is.
  * --row limits `wrappers` to a row, such as `retry`, or to a group of rows: `functions`, `actors` or `failures`.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
@@ -43,6 +44,7 @@ import { benchFixtures } from './fixtures.ts';
 import { benchKernel } from './kernel.ts';
 import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
+import { benchOpen } from './open.ts';
 import { benchOverlaps } from './overlaps/overlaps.ts';
 import { benchPress } from './press.ts';
 import { benchRecording } from './recording.ts';
@@ -58,6 +60,7 @@ const benches = {
   kernel: benchKernel,
   locks: benchLocks,
   trace: benchTrace,
+  open: benchOpen,
   scrub: benchScrub,
   write: benchWrite,
   live: benchLive,
