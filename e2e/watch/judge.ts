@@ -32,8 +32,11 @@ export function judge(trace: Trace, truth: Truth, path: string, isLive: boolean)
   const { gaps, end } = recordingOf(trace);
   const nameOf = (shown: string | undefined): string => {
     const life = truth.lives.find(({ pid }) => pids[shown ?? '']?.includes(pid));
-    // Only a session gives a process its name.
-    const isNameless = life?.style === 'wrappers' || !life?.log.some(({ type }) => type === 'believes');
+    // Only a session gives a process its name, and a live picture may be taken before the process has one.
+    const hasBelieved = life?.log.some(
+      ({ type, at }) => type === 'believes' && (!isLive || at[1] <= zeroMs + end.atMs),
+    );
+    const isNameless = life?.style === 'wrappers' || !hasBelieved;
     return life && (isNameless || shown!.replace(/ \(\d+\)$/, '') === life.name) ? life.name : (shown ?? 'unknown');
   };
   const holes = gaps.map(({ of, who, why, fromMs, toMs }): Hole => {

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { followRecordings } from '../../core/node/recording/recordings.ts';
 import { observeServer } from '../../core/node/watch/observe-server.ts';
 import { writeTrace } from '../../core/trace/ndjson.ts';
-import type { Line } from '../../core/trace/recording/line.ts';
+import { beatMs, type Line } from '../../core/trace/recording/line.ts';
 import type { Observation } from '../../core/trace/recording/observation.ts';
 import { type Plan, type Replica, sessionTimeoutMs, type Strike, tryTimeoutMs } from './plan.ts';
 import { type Life, type LogEntry, nowMs, type Truth } from './truth.ts';
@@ -199,7 +199,20 @@ function lifeOf({ child: _, exited: __, ...life }: Running, logs: string, record
   const isPrompt = lines.some((line) => line.kind === 'process' && line.isPrompt);
   const sends = lines.filter((line) => line.kind === 'step' && line.effects.some(({ type }) => type === 'send'));
   const recordedUntilMs = Math.max(0, ...lines.map(({ at }) => at));
-  return { ...life, log, isPrompt, recordedUntilMs, recordedSendsMs: sends.map(({ at }) => at) };
+  const freezes = joinedFreezes(life.freezes, lines);
+  return { ...life, log, freezes, isPrompt, recordedUntilMs, recordedSendsMs: sends.map(({ at }) => at) };
+}
+
+/** A process that is stopped again as soon as it is continued may not have run in between, and then the two stops are one freeze. */
+function joinedFreezes(stops: Life['freezes'], lines: readonly Line[]): Life['freezes'] {
+  const freezes: Life['freezes'] = [];
+  for (const stop of stops) {
+    const last = freezes.at(-1);
+    const isAtOnce = last && stop.fromMs - last.toMs < beatMs;
+    if (isAtOnce && !lines.some(({ at }) => last.toMs <= at && at < stop.toMs)) last.toMs = stop.toMs;
+    else freezes.push({ ...stop });
+  }
+  return freezes;
 }
 
 /** @returns the whole lines of a process's files. */
