@@ -52,9 +52,13 @@ test('an edited module of one lesson is run again, and no other lesson is', asyn
 });
 
 test('after an edit to what all lessons share, all are run again', async () => {
-  edit('lessons/kit/story/markdown.ts', 'Keep it', 'Keep this');
+  edit(
+    'lessons/kit/story/markdown.ts',
+    'body = { text: paragraphs.trim(),',
+    "body = { text: paragraphs.trim().replace('.', ', edited.'),",
+  );
   const { lease, clocks, made } = await build();
-  for (const story of [lease, clocks]) expect(story).toContain('Keep this');
+  for (const story of [lease, clocks]) expect(story).toContain(', edited.');
   expect(made).toBe(2 * resultsPerLesson);
 });
 
