@@ -22,6 +22,8 @@ for (const [what, address, files, standIn] of [
 ] as const)
   test(`${what} isn’t blank while it loads`, async ({ page }) => {
     const release = await openHolding(page, address, files);
+    // Until the style sheet arrives, both the wide and the narrow form of a still are laid out.
+    await expect(page.locator(standIn)).toHaveCount(1);
     await expect(page.locator(standIn)).toBeVisible();
     await expect(page.locator(standIn)).toBeInViewport();
     release();
