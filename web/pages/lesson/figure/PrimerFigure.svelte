@@ -83,7 +83,8 @@
           bind:this={listing}
           bind:clientHeight={listingHeight}
         >
-          <BeatCode lines={code} pointers={status.pointers} />
+          <!-- Under the picture, the listing gives way to a long verdict, so a button in it would move. -->
+          <BeatCode lines={code} pointers={status.pointers} isFolding={isWide} />
         </div>
       {/if}
       {#if isChartBeside && isMachineOpen}<div class="chart" class:withheld={status.isAsking}>
