@@ -13,10 +13,14 @@ export const pageChunks: Rolldown.CodeSplittingGroup[] = [
     test: moduleList(['node_modules/svelte/', 'web/player/Prose.svelte', 'web/player/painter-context.ts']),
   },
   // Listed before `figure`, which would take core/text along: pages that only format text would then load all of it.
+  // `decode.ts` stays out because of its library, which only the pages that open files need.
   {
     name: 'common',
     tags: ['$initial'],
-    test: moduleList(['core/text/', 'web/site/main.ts', 'web/storage/'], ['core/text/did-you-mean.ts']),
+    test: moduleList(
+      ['core/text/', 'web/site/main.ts', 'web/storage/'],
+      ['core/text/did-you-mean.ts', 'core/text/decode.ts', 'core/text/credentials.ts'],
+    ),
   },
   // A few lines each, and most pages use some of them.
   {
@@ -25,21 +29,15 @@ export const pageChunks: Rolldown.CodeSplittingGroup[] = [
       'core/collections/',
       'core/trace/fields.ts',
       'core/trace/participant-of.ts',
-      'core/zk/paths.ts',
-      'core/zk/messages.ts',
-      'core/analysis/facts/report.ts',
-      'lessons/kit/knobs.ts',
       'web/player/keys.ts',
-      'web/player/frame-clock.ts',
       'web/player/serial-queue.ts',
       'web/site/yield-to-input.ts',
       'web/worker.ts',
-      'web/pages/course/course.ts',
-      'web/pages/course/current-course.ts',
     ]),
   },
+  { name: 'course', test: moduleList(['web/pages/course/course.ts', 'web/pages/course/current-course.ts']) },
   { name: 'scenario', tags: ['$initial'], test: moduleList(['core/simulator/scenario/']) },
-  // What a story needs of the drawing code at its start. Without these two, it would load all of `figure`.
+  // What a story needs of the drawing code at its start. Without this group, it would load all of `figure`.
   {
     name: 'shapes',
     test: moduleList([
@@ -47,8 +45,27 @@ export const pageChunks: Rolldown.CodeSplittingGroup[] = [
       'core/pictures/timeline/draw-spans.ts',
       'core/pictures/timeline/timeline.ts',
       'core/pictures/shapes/looks.ts',
+    ]),
+  },
+  // Small modules that only a page with a stage needs.
+  {
+    name: 'run-basics',
+    test: moduleList([
+      'core/zk/paths.ts',
+      'core/zk/messages.ts',
+      'core/analysis/facts/report.ts',
+      'lessons/kit/knobs.ts',
+      'web/player/frame-clock.ts',
       'core/pictures/stage/paint/looks.ts',
       'core/pictures/stage/track.ts',
+    ]),
+  },
+  {
+    name: 'trace-input',
+    test: moduleList([
+      'web/pages/trace/ChooseTrace.svelte',
+      'web/pages/trace/DropTrace.svelte',
+      'web/pages/trace/hand-over.ts',
     ]),
   },
   { name: 'playback', test: moduleList(['core/pictures/stage/paint/playback.ts', 'web/player/finished-run.ts']) },
