@@ -20,7 +20,10 @@ export async function setText(editor: Locator, text: string): Promise<void> {
   const { keyboard } = editor.page();
   await editor.focus();
   await keyboard.press('ControlOrMeta+a');
-  await (text === '' ? keyboard.press('Delete') : keyboard.insertText(text));
+  // In Firefox, Playwright imitates `insertText` by editing the DOM, which leaves the first and the last line behind, empty.
+  const isFirefox = editor.page().context().browser()?.browserType().name() === 'firefox';
+  if (text === '' || isFirefox) await keyboard.press('Delete');
+  if (text !== '') await keyboard.insertText(text);
 }
 
 /** Gives the editor the focus, and selects a range of its text. */
