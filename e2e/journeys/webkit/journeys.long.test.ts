@@ -20,15 +20,19 @@ const eventually = <Args extends unknown[]>(script: (...args: Args) => unknown, 
 const textOf = (selector: string): string =>
   [...document.querySelectorAll(selector)].map((found) => found.textContent.replace(/\s+/g, ' ')).join('\n');
 const countOf = (selector: string): number => document.querySelectorAll(selector).length;
+const countInView = (selector: string): number =>
+  [...document.querySelectorAll(selector)]
+    .map((found) => found.getBoundingClientRect())
+    .filter(({ top, bottom }) => top < innerHeight && bottom > 0).length;
 const decorationsOf = (selector: string): string[] => [
   ...new Set([...document.querySelectorAll(selector)].map((found) => getComputedStyle(found).textDecorationLine)),
 ];
 
-/** Waits until the page's script has taken over, and the figure that the address names has loaded. */
+/** Waits until the page's script has taken over, and the figure that the address names has loaded. Figures far from it load later. */
 async function open(address: string): Promise<void> {
   await page.open('about:blank');
   await page.open(`${site.origin}/${address}`);
-  await eventually(countOf, '.arriving, main:not(.column) [aria-busy=true], [data-player=loading]').toBe(0);
+  await eventually(countInView, '.arriving, main:not(.column) [aria-busy=true], [data-player=loading]').toBe(0);
 }
 
 describe('in WebKit', needs(driver), () => {
@@ -74,7 +78,7 @@ describe('in WebKit', needs(driver), () => {
   test('a lesson plays a remedy in its own drawing', async () => {
     await open('idempotency.html#fixes');
     await eventually(textOf, '#fixes .run-stage svg text').toMatch(/Tap/i);
-    await page.click('#fixes button', 'Claim the key');
+    await page.click('#fixes button', 'Write the key first');
     await eventually(textOf, '#fixes [data-verdict] [role=status][data-mark=holds]').toMatch(/\w/);
     await eventually(textOf, '#fixes svg text').toMatch(/Tap 3/i);
   });
