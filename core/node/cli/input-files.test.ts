@@ -47,7 +47,7 @@ describe.each([
 
 mkdirSync(join(folder, 'folder.txt'));
 const packed = saved('packed.txt', gzipSync('ana takes /lock'));
-const inLatin1 = (name, text) => saved(name, Buffer.from(text, 'latin1'));
+const inLatin1 = (name: string, text: string) => saved(name, Buffer.from(text, 'latin1'));
 const latin = inLatin1('latin.md', 'Café\n```zootrope\nshop pays the bank\nexpect 1 charge\n```\n');
 /** The claim is false, but would hold if both accented letters were read as the same replacement character. */
 const design =
@@ -63,8 +63,11 @@ test.each(['run', 'check'])('%s takes a replacement character that is written in
   expect(await callZootrope(command, file)).toMatchObject({ exit: 0, stderr: '' });
 });
 
-test.each([
-  ...['run', 'check', 'break', 'figure'].map((command) => [`a design for ${command}`, [command, latinDesign]]),
+test.each<[string, string[]]>([
+  ...['run', 'check', 'break', 'figure'].map((command): [string, string[]] => [
+    `a design for ${command}`,
+    [command, latinDesign],
+  ]),
   ['a fence', ['check', inLatin1('fence.md', `~~~js zootrope\n${design.replace('\n', ' ')}~~~\n`)]],
   ['an element', ['check', inLatin1('element.html', '<zootrope-figure>\nzoë takes /lock</zootrope-figure>')]],
   ['an included design', ['check', saved('including.md', '~~~js zootrope\n<!--@include: ./latin.js-->\n~~~\n')]],

@@ -153,9 +153,11 @@ describe('the line', () => {
     scene.delete(waiting.znode, 300);
     ana.release(turn, 300);
     scene.wait(500);
-    const deleted = scene.trace().records.filter((record) => record.kind === 'znode' && record.change === 'deleted');
+    const deleted = scene
+      .trace()
+      .records.flatMap((record) => (record.kind === 'znode' && record.change === 'deleted' ? record.path : []));
     // In the other order, Bo would seem to have had a turn.
-    expect(deleted.map(({ path }) => path)).toEqual([waiting.znode, turn.znode]);
+    expect(deleted).toEqual([waiting.znode, turn.znode]);
   });
 
   test('keeps a contender whose name the recorder has hidden', () => {
