@@ -35,7 +35,7 @@ test.each([
     '--json',
     'nothing',
     2,
-    'there is no bench "nothing"; there are kernel, locks, trace, scrub, write, live, frame, take, press, drag, calls, wrappers, recording, embeds, designs, fixtures, overlaps\n',
+    'there is no bench "nothing"; there are kernel, locks, trace, open, scrub, write, live, frame, take, press, drag, calls, wrappers, recording, embeds, designs, fixtures, overlaps\n',
   ],
   ['scripts/lighthouse/run.ts', '--json', 'nothing', 2, /^there is no page "nothing"; there are home, .*\n$/],
   ['nemesis/run.ts', '--minutes', 'ten', 2, '--minutes takes a number up to 1440, not "ten"\n'],
