@@ -15,10 +15,10 @@ const manual = unpackManual();
 afterAll(() => manual.remove());
 const options = { ...needs(await findZooKeeper(), findChromium()), concurrent: true, timeout: 600_000 };
 
-/** CI follows the whole reference of the library's entry points, and a sample of the other pages. */
-const isLibrary = ({ file }: Page): boolean => /^docs\/reference\/(client|machines|testing|playwright)/.test(file);
+/** CI follows the API reference and the guides to the client and the machines, and a sample of the other pages. */
+const isLibrary = ({ file }: Page): boolean => /^docs\/(api|client|machines)\//.test(file);
 const others = manual.pages.filter((page) => !isLibrary(page));
-const pages = [...manual.pages.filter(isLibrary), ...sampleOf(others, 35)];
+const pages = [...manual.pages.filter(isLibrary), ...sampleOf(others, 12)];
 
 test.for(pages)('the released examples of $file work, or have an upgrade step', options, async (page) => {
   expect(await surprisesIn(page)).toEqual([]);

@@ -34,10 +34,12 @@ async function openOnSite(trace: Trace) {
   return (trace.header.text === undefined ? await readLessonTrace(trace) : readTextTrace(trace)).opened;
 }
 
-test('no release’s trace names this version, so the version in package.json has been raised since the last release', () => {
+test('a release’s traces name this version only if the changelog has nothing since that release', () => {
   expect(traces.length).toBeGreaterThan(100);
-  const released = traces.filter(({ name }) => name.startsWith('e2e/'));
-  expect(released.filter(({ header }) => mustReplay(header)).map(({ name }) => name)).toEqual([]);
+  const [, newest] = /^## (\S+)/m.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'))!;
+  const own = traces.filter(({ name, header }) => name.startsWith('e2e/') && mustReplay(header));
+  const outdated = own.filter(({ header }) => header.writtenBy !== newest).map(({ name }) => name);
+  expect(outdated, 'raise the version in package.json and core/trace/record.ts').toEqual([]);
 });
 
 test.for(drawable.map((trace) => [trace.name, trace] as const))('%s is drawn', async ([, { text, header }]) => {

@@ -43,10 +43,12 @@ test('a malformed stop is reported with its line', () => {
 });
 
 test.each(globSync('e2e/fixtures/kept/*/beats.json', { cwd: root }))('every beat in %s has one stop', (file) => {
-  const beats = JSON.parse(readFileSync(join(root, file), 'utf8')) as Record<string, number[]>;
-  for (const [id, released] of Object.entries(beats)) {
+  const beats = JSON.parse(readFileSync(join(root, file), 'utf8')) as Record<string, (number | string)[]>;
+  for (const [id, ids] of Object.entries(beats)) {
     // An embedded primer runs live, and has no stops.
     if (primers.some((primer) => primer.id === id)) continue;
+    // A lesson's embedded figure takes only numbers. A screen's name is for links, which e2e/kept follows.
+    const released = ids.filter((beat) => typeof beat === 'number');
     const opened = readFigureText(findLesson(lessons, id)).stops.flatMap(({ beat, was }) => [beat, ...was]);
     expect(opened.filter((beat) => released.includes(beat)).sort(), id).toEqual(released.toSorted());
   }
