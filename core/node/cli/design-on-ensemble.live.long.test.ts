@@ -78,9 +78,10 @@ describe('a design on a real ZooKeeper', needs(startableZooKeeper), () => {
     ],
     [
       'a fault that is timed to the millisecond',
-      `${read('core/authoring/design/fixtures/search/fencing.js')}at('20ms', () => fault.pause('Ana', '16s')); runUntil('20s');`,
+      // Bo starts later than in the fixture, because on a busy machine he could otherwise get the lock first.
+      `${read('core/authoring/design/fixtures/search/fencing.js').replace("'500ms'", "'3s'")}at('20ms', () => fault.pause('Ana', '16s')); runUntil('20s');`,
       1,
-      /granted, token \d+\n.*Ana: Frozen/,
+      /Ana: granted, token \d+\n.*Ana: Frozen/,
     ],
   ])('agrees with the simulation on %s', async (_, code, status, story) => {
     const { exit, stdout, stderr } = await run(code);
@@ -176,6 +177,40 @@ describe('a design on a real ZooKeeper', needs(startableZooKeeper), () => {
       1,
       { expect: [null], status: 'unknown', untested: expect.arrayContaining([expect.objectContaining({ line: 4 })]) },
     ]);
+  });
+
+  // Only the simulated server shows /zookeeper, so these designs can be slower in the real run.
+  test.concurrent('a timed fault whose step comes too late tests nothing', async () => {
+    const { exit, stdout } = await run(
+      `${cast}
+      at(0, app, async () => { if (!(await zk.exists('/zookeeper'))) await sleep('4s'); await db.add(); });
+      at('100ms', () => fault.pause(app, '3s'));
+      claim('Once.', () => db.n === 1);`,
+      '--json',
+    );
+    expect([exit, JSON.parse(stdout)]).toMatchObject([
+      1,
+      {
+        expect: [null],
+        status: 'unknown',
+        untested: [{ line: 5, says: expect.stringContaining('not in the real run') }, { line: 6 }],
+      },
+    ]);
+  });
+
+  test.concurrent('a timed fault counts although a loop makes fewer rounds', async () => {
+    const { exit, stdout } = await run(
+      `${cast}
+      at(0, app, async () => {
+        const isReal = !(await zk.exists('/zookeeper'));
+        for (;;) { await db.add(); await sleep(isReal ? '400ms' : '100ms'); }
+      });
+      at('5s', () => fault.pause(app, '1s'));
+      runUntil('12s');
+      claim('It adds.', () => db.n > 0);`,
+      '--json',
+    );
+    expect([exit, JSON.parse(stdout)]).toMatchObject([0, { expect: [true], untested: [] }]);
   });
 
   test.concurrent.each([

@@ -9,7 +9,7 @@ import type { Trace } from '../../../trace/record.ts';
 import type { DesignRun } from '../design.ts';
 import { hangsOf, inCase, nameOf } from '../findings.ts';
 import type { RealCase } from './judge-real-case.ts';
-import { storyEventsIn } from './story.ts';
+import { storyEventsIn, withoutNumbers } from './story.ts';
 
 export function joinComparisons(parts: readonly Comparison[]): Comparison {
   const answers = parts.map(({ agrees }) => agrees);
@@ -74,10 +74,6 @@ function verdictsOf({ plan, simulated, asWritten: real, isStopped }: RealCase): 
     ...implied.filter((each) => each.simulated === 'broken' || each.real === 'broken'),
   ];
 }
-
-/** Tokens, ids and times differ in every real run. */
-const withoutNumbers = (text: string): string =>
-  text.replace(/“.*”/s, (quoted) => quoted.replace(/0x[\da-f]+|[\da-f]{8,}|\d+(\.\d+)?/g, '…'));
 
 /** @returns for both runs, the turning points, and whatever happens more often in one of them. */
 function keyEvents(...runs: [DesignRun, DesignRun]): [KeyEvent[], KeyEvent[]] {

@@ -1,7 +1,8 @@
 import type { Schedule } from '../../../simulator/scenario/scenario.ts';
 import type { TraceRecord } from '../../../trace/record.ts';
 import { faultSchedule, type RequestedFault, resetSchedule } from '../design-scenario.ts';
-import { anchorReachMs, assertPossible, type RealPlan } from './real-plan.ts';
+import { anchorsFor } from './fault-anchors.ts';
+import { assertPossible, type RealPlan } from './real-plan.ts';
 import type { RunMonitor } from './run-monitor.ts';
 import { storyEventsIn } from './story.ts';
 
@@ -45,10 +46,8 @@ export class FaultScheduler {
     return [...this.#resets.splice(0), ...schedules];
   }
 
-  #isEarly({ line, fromMs }: RequestedFault, nowMs: number): boolean {
-    if (nowMs >= fromMs + anchorWaitMs) return false;
-    return this.#real.anchors
-      .filter((anchor) => anchor.line === line && Math.abs(anchor.atMs - fromMs) < anchorReachMs)
-      .some(({ who, events }) => (this.#progress.get(who) ?? 0) < events);
+  #isEarly(requested: RequestedFault, nowMs: number): boolean {
+    if (nowMs >= requested.fromMs + anchorWaitMs) return false;
+    return anchorsFor(this.#real.anchors, requested).some(({ who, events }) => (this.#progress.get(who) ?? 0) < events);
   }
 }

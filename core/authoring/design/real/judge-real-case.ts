@@ -7,6 +7,7 @@ import { operationOf } from '../../../trace/fields.ts';
 import type { SendRecord, TraceRecord } from '../../../trace/record.ts';
 import type { CaseRun, DesignCase, DesignGap, DesignRun, UnjudgedDesignRun, Waiter } from '../design.ts';
 import { nameOf } from '../findings.ts';
+import { missedAnchors } from './fault-anchors.ts';
 import { RunMonitor } from './run-monitor.ts';
 
 export interface RealCase extends CaseRun {
@@ -43,7 +44,7 @@ export function judgeRealCase(source: DesignCase, records: readonly TraceRecord[
     return { ...common, asWritten: { ...unfinished, error: undefined }, gaps: [realGap(1, says, 'Run it again.')] };
   }
   if (isStopped) return { ...common, asWritten: { ...unfinished, claims: witnessed }, gaps: [] };
-  const gaps = run.error ? [] : missedFaults(monitor, simulated);
+  const gaps = run.error ? [] : [...missedFaults(monitor, simulated), ...mistimedFaults(monitor, records, simulated)];
   // Whatever went wrong did happen, with or without the fault.
   const isProvisional = gaps.length > 0 || run.error !== undefined;
   const claims = run.claims.filter(({ claim, holds }) => !isProvisional || holds === (claim.kind === 'bug'));
@@ -114,6 +115,16 @@ function missedFaults(real: RunMonitor, simulated: DesignRun): DesignGap[] {
   return Array.from(new Map(missed), ([line, says]) =>
     realGap(line, says, 'Put it just before the call that it should hit.'),
   );
+}
+
+/** A fault that comes before the step it is aimed at tests another situation than the one that the author wrote. */
+function mistimedFaults(real: RunMonitor, records: readonly TraceRecord[], simulated: DesignRun): DesignGap[] {
+  const byLine = new Map(missedAnchors(simulated, records, real.faults).map((anchor) => [anchor.line, anchor]));
+  return Array.from(byLine.values(), ({ line = 1, who, step }) => {
+    const name = nameOf(simulated.plan, who);
+    const says = `This fault comes just after ${name} ${step} in the simulation, but not in the real run.`;
+    return realGap(line, says, `Move the fault to that step in ${name}’s code.`);
+  });
 }
 
 /** Heartbeats count as messages, so the nth may be another one on a real server. */

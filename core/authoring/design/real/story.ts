@@ -39,6 +39,10 @@ export function storyEventsIn(plan: DesignPlan, record: TraceRecord): StoryEvent
   });
 }
 
+/** Tokens, ids and times differ in every real run. */
+export const withoutNumbers = (text: string): string =>
+  text.replace(/“.*”/s, (quoted) => quoted.replace(/0x[\da-f]+|[\da-f]{8,}|\d+(\.\d+)?/g, '…'));
+
 function isKey(mark: DesignMark): boolean {
   if (mark.is !== 'zk') return mark.is !== 'sleeps';
   return mark.step === 'reply' ? mark.method === 'lock' : mark.step !== 'request';
