@@ -6,10 +6,11 @@ import { expect, test } from 'vitest';
 const node = (...args: string[]) => execFileSync(process.execPath, args, { encoding: 'utf8' }).trim();
 const program = (code: string) => node('--input-type=module', '--eval', code);
 
-test('--version names the changelog’s latest release, and the README’s tarball', () => {
-  const [, latest] = /^## (\d+\.\d+\.\d+)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))!;
-  expect(node('dist/core/node/cli.js', '--version')).toContain(latest);
-  expect(readFileSync('README.md', 'utf8')).toContain(`zootrope-${latest}.tgz`);
+test('--version agrees with the changelog’s newest section, and names the README’s tarball', () => {
+  const [, newest] = /^## (\S+)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))!;
+  const version = node('dist/core/node/cli.js', '--version');
+  expect(version.endsWith('-dev') ? 'Unreleased' : version).toBe(newest);
+  expect(readFileSync('README.md', 'utf8')).toContain(`zootrope-${version}.tgz`);
 });
 
 test('a stack trace points at readable code', () => {
