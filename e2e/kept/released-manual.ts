@@ -52,7 +52,7 @@ export function examplesOf(page: Page): Example[] {
 
 /** Such a block needs the reader's own files or servers, so it can't be run. */
 function isCommandLine({ language, code }: Block): boolean {
-  return (language === 'sh' || language === 'powershell') && /npx zootrope [a-z]/.test(code);
+  return (language === 'sh' || language === 'powershell') && /npx [a-z -]*?zootrope [a-z]/.test(code);
 }
 
 /** @returns why each example fails that has no upgrade step, and a line for each that has one although it works. */

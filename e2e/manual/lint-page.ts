@@ -62,7 +62,9 @@ function checkSyntax(code: string): void {
 
 /** @throws if a command line in the code has a flag that its command lacks. */
 export function checkFlags(code: string): void {
-  for (const [, command = '', rest = ''] of code.matchAll(/npx zootrope ([a-z]+)(.*?)(?= -- | '--' | [#|>]|$)/gm)) {
+  for (const [, command = '', rest = ''] of code.matchAll(
+    /npx [a-z -]*?zootrope ([a-z]+)(.*?)(?= -- | '--' | [#|>]|$)/gm,
+  )) {
     const known = [...flagsOf(readCommandName(command)), ...flagsIn('zootrope')].map((name) => `--${name}`);
     const unknown = rest.match(/(?<= )--[a-z-]+/g)?.find((flag) => !known.includes(flag));
     if (unknown) throw new Error(`"zootrope ${command}" has no ${unknown}`);

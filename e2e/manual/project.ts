@@ -69,7 +69,7 @@ export class Project {
   /** Runs a command in bash. @param isReady ends the wait while a server keeps running, with status 0. */
   run(command: string, isReady?: (output: string) => boolean): Promise<Result> {
     // The real `npx` takes half a second, and would download what is missing.
-    const script = `exec 2>&1; npx() { "$@"; }\n${this.#asOnThisMachine(command)}`;
+    const script = `exec 2>&1; npx() { while [[ $1 == --* ]]; do shift; done; "$@"; }\n${this.#asOnThisMachine(command)}`;
     const path = `${join(this.folder, 'node_modules/.bin')}${delimiter}${process.env['PATH']}`;
     const env = { ...outsidePlaywright(), PATH: path, NO_COLOR: '1', FORCE_COLOR: undefined, NODE_ENV: undefined };
     const child = spawn('bash', ['-c', script], {

@@ -14,7 +14,7 @@ import org.apache.zookeeper.KeeperException;
  *
  *     export CLASSPATH=/usr/share/java/curator-recipes.jar:/usr/share/java/slf4j-nop.jar:/tmp/job
  *     javac -d /tmp/job ReportJob.java
- *     npx zootrope try --check "/report under /lock" -- java ReportJob {hosts}
+ *     npx --no --offline zootrope try --check "/report under /lock" -- java ReportJob {hosts}
  */
 public class ReportJob {
     public static void main(String[] args) throws Exception {

@@ -27,7 +27,7 @@ import org.junit.rules.TestName;
 /**
  * A job that writes a report under a Curator lock, tested while its ZooKeeper session breaks.
  *
- * Needs JUnit 4, Curator and Zootrope. The property `zootrope` is how to start the latter: `npx --offline zootrope` unless set,
+ * Needs JUnit 4, Curator and Zootrope. The property `zootrope` is how to start the latter: `npx --no --offline zootrope` unless set,
  * which needs the package `zootrope` in this folder or one above.
  */
 public class ReportJobTest {
@@ -139,7 +139,7 @@ public class ReportJobTest {
 
         Trial(String... options) throws IOException {
             List<String> command = new ArrayList<>();
-            command.addAll(Arrays.asList(System.getProperty("zootrope", "npx --offline zootrope").split(" ")));
+            command.addAll(Arrays.asList(System.getProperty("zootrope", "npx --no --offline zootrope").split(" ")));
             command.addAll(Arrays.asList("serve --json --port 0 --control 0 --tick-time 200".split(" ")));
             command.addAll(Arrays.asList(options));
             process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();

@@ -3,7 +3,7 @@
     pytest test_payment.py
 
 Needs pytest and Zootrope. The variable ZOOTROPE is the command that starts Zootrope:
-`npx --offline zootrope` by default. Under Yarn 4, set it to `yarn zootrope`.
+`npx --no --offline zootrope` by default. Under Yarn 4, set it to `yarn zootrope`.
 """
 
 import json
@@ -26,7 +26,7 @@ def pay(url):
 
 def test_a_retry_charges_once(tmp_path):
     (tmp_path / "bank.txt").write_text(TEXT)
-    zootrope = os.environ.get("ZOOTROPE", "npx --offline zootrope").split()
+    zootrope = os.environ.get("ZOOTROPE", "npx --no --offline zootrope").split()
     command = [*zootrope, "serve", tmp_path / "bank.txt", "--control", "0", "--json"]
     server = subprocess.Popen(command, stdout=subprocess.PIPE)
     bank = json.loads(server.stdout.readline())

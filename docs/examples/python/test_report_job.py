@@ -2,7 +2,7 @@
 
     pytest test_report_job.py
 
-Needs kazoo, pytest and Zootrope. The variable ZOOTROPE is how to start the latter: `npx --offline zootrope` unless set,
+Needs kazoo, pytest and Zootrope. The variable ZOOTROPE is how to start the latter: `npx --no --offline zootrope` unless set,
 which needs the package `zootrope` in this folder or one above.
 """
 
@@ -46,7 +46,7 @@ def job(client, name, write, pages=50):
 
 class Trial:
     def __init__(self, *options):
-        command = os.environ.get("ZOOTROPE", "npx --offline zootrope").split()
+        command = os.environ.get("ZOOTROPE", "npx --no --offline zootrope").split()
         serve = ["serve", "--json", "--port", "0", "--control", "0", "--tick-time", "200"]
         self.process = subprocess.Popen([*command, *serve, *options], stdout=subprocess.PIPE, text=True)
         ready = json.loads(self.process.stdout.readline())
