@@ -70,11 +70,11 @@ async function contend(zk, line, once) {
   }
 }
 
-/** The call fails if its session ends before it has first registered. After that, the client restores the entry by itself. */
+/** The call fails if its session ends before it has first registered. After that, the client restores the entry, or this program connects again. */
 async function register(zk) {
   while (!isFinishing && !isOver(zk)) {
     try {
-      await zk.register(`/nemesis/services/${who}`, who);
+      await zk.register(`/nemesis/services/${who}`, who, { ended() {} });
       return;
     } catch (error) {
       say('failed', { line: '/nemesis/services', why: `${error.name}: ${error.message}` });

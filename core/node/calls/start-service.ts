@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import * as v from 'valibot';
 import { checkOptions, numberThat, strictOptions, type EntriesOf } from '../wire/check-options.ts';
 import { withRefusals } from '../wire/refusals.ts';
@@ -36,6 +37,15 @@ export async function startService(scenario: string, options: TestServiceOptions
 
 /** @internal `startService`, for a test's fixture or the command line, which check the options themselves. */
 export async function openService(text: string, options: TestServiceOptions, host?: ServiceHost): Promise<OpenService> {
+  // After a kill, requests arrive in the asynchronous context of whoever has reopened the port.
+  const bound = Object.entries(options).map(([name, value]: [string, unknown]) => [
+    name,
+    typeof value === 'function' ? AsyncResource.bind(value as () => unknown) : value,
+  ]);
   // Loaded on demand: `startEnsemble` doesn't need the language.
-  return (await import('./service/http-service.ts')).httpService(text, options, host);
+  return (await import('./service/http-service.ts')).httpService(
+    text,
+    Object.fromEntries(bound) as TestServiceOptions,
+    host,
+  );
 }

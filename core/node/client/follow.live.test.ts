@@ -1,5 +1,4 @@
 /** Following a znode of Apache ZooKeeper through whatever happens to it, to the connection and to the session. */
-import { once } from 'node:events';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { editingRelay } from '../../../e2e/servers/editing-relay.ts';
 import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
@@ -128,17 +127,15 @@ describe('following a znode', needs(anyZooKeeper), () => {
     await expect.poll(() => told, { interval: 5 }).toEqual(['blue', 'green', null]);
   });
 
-  test('reports a final expiry to its callback, or else as a process warning', async () => {
+  test('reports a final expiry to its callback', async () => {
     const zk = await behindProxy({ timeoutMs: 900, behaviour: clientPresets.zooKeeper393 });
     const ended = new Promise((resolve) => void zk.follow(path, () => {}, resolve));
-    await zk.follow(path, () => {});
-    const warned = once(process, 'warning');
+    await zk.exists(path).then(() => zk.exists(path));
     await proxy.close();
     expect(await ended).toMatchObject({
       name: 'SessionExpired',
       message: `follow ${path}: SessionExpired, the session has expired or was closed`,
     });
-    expect(await warned).toMatchObject([{ message: `no longer following ${path}: SessionExpired` }]);
     await expect(zk.follow(path, () => {})).rejects.toMatchObject({ name: 'SessionExpired' });
   });
 

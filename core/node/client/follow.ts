@@ -1,10 +1,12 @@
 import type { Stat } from '../../zk/messages.ts';
 import { validFunction, validPath } from './arguments.ts';
+import { callerContext } from './caller-context.ts';
 import type { Operations } from './operations.ts';
-import { isWorthRetrying, retryDelayMs } from './retry-rules.ts';
+import { endReporter, isClosed } from './report-end.ts';
+import { isTemporary, isWorthRetrying, maxRetries, retryDelayMs } from './retry-rules.ts';
 import type { ClientSession } from './session.ts';
 import type { WatchedEvent } from './listeners.ts';
-import type { ZooKeeperError } from './zookeeper-error.ts';
+import { withReason, type ZooKeeperError } from './zookeeper-error.ts';
 
 /** What the listener of {@link ZooKeeper.follow} gets while the znode exists. */
 export interface Znode {
@@ -19,8 +21,8 @@ export interface Follow {
    * the first read fails, for example with `NoAuth`.
    *
    * @param listener Gets `null` while the znode doesn't exist.
-   * @param ended Gets the error if following has to stop, such as `SessionExpired`. Without it, the client emits a
-   * process warning. `close()` stops following without an error.
+   * @param ended Gets the error if following has to stop, such as `SessionExpired`. Without it, that error is
+   * uncaught. `close()` stops following without an error.
    * @returns a function that stops following, once the listener has had its first value.
    */
   follow(
@@ -31,22 +33,22 @@ export interface Follow {
 }
 
 export function clientFollow(session: ClientSession, { getData, exists }: Operations): Follow {
-  const willReconnect = () => session.opensAnother && !['closing', 'closed'].includes(session.now().state);
+  const willReconnect = () => session.opensAnother && !isClosed(session);
 
-  const follow: Follow['follow'] = (
-    path,
-    listener,
-    ended = ({ name }) => process.emitWarning(`no longer following ${path}: ${name}`),
-  ) => {
+  const follow: Follow['follow'] = (path, listener, ended) => {
     validPath(path);
     validFunction(listener, 'a listener');
-    validFunction(ended, 'ended');
+    if (ended !== undefined) validFunction(ended, 'ended');
     return new Promise((resolve, reject) => {
       let last: Znode | null | undefined;
       let hasStopped = false;
+      let isStoppedByCaller = false;
       /** A read was lost with its connection, or its session. */
       let isBehind = false;
       let failures = 0;
+      let nextRead: NodeJS.Timeout | undefined;
+      const asCaller = callerContext();
+      const reportEnd = endReporter(session, ended, () => isStoppedByCaller);
 
       // Avoids a promise: otherwise a change right after an answer would be reported before that answer.
       function read(): void {
@@ -67,8 +69,8 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
         failures = 0;
         if (hasStopped || (last !== undefined && isSame(znode, last))) return;
         last = znode;
-        resolve(stop);
-        listener(znode);
+        resolve(stopFollowing);
+        asCaller(() => listener(znode));
       }
 
       function fail(error: ZooKeeperError): void {
@@ -81,25 +83,39 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
       }
 
       function retry(error: ZooKeeperError): void {
-        if (isWorthRetrying(error.name, ++failures)) setTimeout(read, retryDelayMs(failures));
-        else end(error);
+        if (hasStopped) return;
+        const keepsTrying = last !== undefined && isTemporary(error.name);
+        if (!isWorthRetrying(error.name, ++failures) && !keepsTrying) return end(error);
+        if (failures === maxRetries + 1)
+          process.emitWarning(
+            `${withReason(`can’t follow ${path}`, error.name)}. The client keeps trying while its session lasts`,
+          );
+        clearTimeout(nextRead);
+        nextRead = setTimeout(read, retryDelayMs(failures));
       }
 
       function end(error: ZooKeeperError): void {
         if (hasStopped) return;
         stop();
         if (last === undefined) reject(error);
-        else ended(error);
+        else if (!isClosed(session)) reportEnd(error);
+      }
+
+      function stopFollowing(): void {
+        isStoppedByCaller = true;
+        stop();
       }
 
       function stop(): void {
         hasStopped = true;
+        clearTimeout(nextRead);
         for (const stopListening of listening) stopListening();
       }
 
       const fatal = () => session.errorOf('SessionExpired', `follow ${path}`);
       const listening = [
-        session.on('connected', () => {
+        session.subscribe(({ type }) => {
+          if (type !== 'connected' && type !== 'unwatched') return;
           if (!isBehind && session.isWatching(changed)) return;
           isBehind = false;
           read();

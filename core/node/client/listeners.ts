@@ -1,5 +1,6 @@
 import type { SessionEffect } from '../../machines/session/events.ts';
-import type { WatchEventType } from '../../zk/messages.ts';
+import type { Request, WatchEventType } from '../../zk/messages.ts';
+import type { CallerContext } from './caller-context.ts';
 
 /** The session events that users can listen to. */
 export const sessionEventNames = ['connected', 'suspended', 'expired', 'authFailed', 'closed', 'notified'] as const;
@@ -30,7 +31,8 @@ export interface SessionEvents extends MachineEvents {
 /** A listener for {@link ZooKeeper.on}. */
 export type SessionListener<K extends keyof SessionEvents> = (event: SessionEvents[K]) => void;
 
-export type SessionNotice = Extract<SessionEffect, { type: Exclude<EventName, 'notified'> }>;
+/** `unwatched`: the program has removed watches, perhaps a recipe's among them. */
+export type SessionNotice = Extract<SessionEffect, { type: Exclude<EventName, 'notified'> }> | { type: 'unwatched' };
 
 /** Whether users can listen to this effect of the session machine. */
 export function isSessionEvent(effect: SessionEffect): effect is Extract<SessionEffect, { type: EventName }> {
@@ -52,10 +54,10 @@ export function sessionListeners(isInDoubt: () => boolean = () => false) {
 
   /** Undefined without a connection. */
   let connection: SessionEvents['connected'] | undefined;
-  let announced: SessionNotice['type'] | undefined;
+  let announced: EventName | undefined;
 
   /** A connection that breaks while the session is in doubt is no second suspension. */
-  function announce(type: SessionNotice['type'], event: object): void {
+  function announce(type: EventName, event: object): void {
     if (type !== announced || type === 'expired') dispatch(type, event as never);
     announced = type;
   }
@@ -69,8 +71,13 @@ export function sessionListeners(isInDoubt: () => boolean = () => false) {
     for (const listener of listeners[type]) queueMicrotask(() => listener(event as never));
   }
 
+  function tellSubscribers(notice: SessionNotice): void {
+    for (const subscriber of subscribers) queueMicrotask(() => subscriber(notice));
+  }
+
   return {
     watchers,
+    tellSubscribers,
     reviewDoubt,
     /** @returns a function that stops listening. */
     on<K extends keyof SessionEvents>(type: K, listener: SessionListener<K>): () => void {
@@ -100,7 +107,7 @@ export function sessionListeners(isInDoubt: () => boolean = () => false) {
       connection = type === 'connected' ? (event as SessionEvents['connected']) : undefined;
       if (connection) reviewDoubt();
       else announce(type, event);
-      for (const subscriber of subscribers) queueMicrotask(() => subscriber(effect));
+      tellSubscribers(effect);
     },
   };
 }
@@ -117,61 +124,82 @@ export interface WatchedEvent {
 
 /**
  * A function that is called when a watch fires. Unlike in the Java client and kazoo, a watcher gets no `None` events
- * about the connection, so use {@link ZooKeeper.on} for those.
+ * about the connection, so use {@link ZooKeeper.on} for those. One change calls a function once, even if several calls have
+ * passed it.
  */
 export type Watcher = (event: WatchedEvent) => void;
 
+/** One function's watch of one kind on one path. */
 interface Entry {
   name: string;
   watcher: Watcher;
-  /** Requests in flight that may set a watch. */
+  target: string;
+  /** Requests in flight that may set the watch. */
   inFlight: number;
-  watching: boolean;
+  /** The context of the call that set the watch. Undefined while it isn't set. */
+  asCaller: CallerContext | undefined;
 }
 
-/** Maps the session machine's watcher names to their functions. */
+/** Maps the session machine's watcher names to their functions. Each watch has its own name, because it has its own caller. */
 export function clientWatchers() {
-  const byWatcher = new Map<Watcher, Entry>();
+  const byWatcher = new Map<Watcher, Map<string, Entry>>();
   const byName = new Map<string, Entry>();
   let named = 0;
 
-  function dropIfDone(entry: Entry): void {
-    if (entry.inFlight > 0 || entry.watching) return;
-    byWatcher.delete(entry.watcher);
-    byName.delete(entry.name);
+  function dropIfDone({ name, watcher, target, inFlight, asCaller }: Entry): void {
+    if (inFlight > 0 || asCaller) return;
+    const byTarget = byWatcher.get(watcher)!;
+    byTarget.delete(target);
+    if (byTarget.size === 0) byWatcher.delete(watcher);
+    byName.delete(name);
   }
 
-  /** Call it for watchers that have no watch left. */
+  /** Call it for names that have no watch left. */
   function forget(names: Iterable<string>): void {
     for (const name of names) {
       const entry = byName.get(name);
       if (!entry) continue;
-      entry.watching = false;
+      entry.asCaller = undefined;
       dropIfDone(entry);
     }
   }
 
   return {
-    /** @returns a watcher's name, for a request that will set a watch. The same function gets the same name. */
-    name(watcher: Watcher): string {
-      const entry = byWatcher.get(watcher) ?? { name: `watcher-${++named}`, watcher, inFlight: 0, watching: false };
+    /** @returns the name of the watch that a request will set. The same function and request get the same name. */
+    name(watcher: Watcher, request: Request): string {
+      const { op, mode = '', path } = request as { op: string; mode?: string; path: string };
+      const target = `${op} ${mode} ${path}`;
+      const byTarget = byWatcher.get(watcher) ?? new Map<string, Entry>();
+      const entry = byTarget.get(target) ?? {
+        name: `watcher-${++named}`,
+        watcher,
+        target,
+        inFlight: 0,
+        asCaller: undefined,
+      };
       entry.inFlight++;
-      byWatcher.set(watcher, entry);
+      byWatcher.set(watcher, byTarget.set(target, entry));
       byName.set(entry.name, entry);
       return entry.name;
     },
     /** Whether it has a watch, or a request in flight that may set one. */
     has: (watcher: Watcher) => byWatcher.has(watcher),
-    /** Called when the request is answered, whether or not it set a watch. */
-    settle(name: string, watching: boolean): void {
+    /** Called when the request is answered. @param asCaller the request's context, if it has set the watch. */
+    settle(name: string, asCaller: CallerContext | undefined): void {
       const entry = byName.get(name)!;
       entry.inFlight--;
-      entry.watching ||= watching;
+      entry.asCaller ??= asCaller;
       dropIfDone(entry);
     },
-    /** The functions behind the names. */
-    called: (names: readonly string[]) =>
-      names.map((name) => byName.get(name)?.watcher).filter((watcher) => watcher !== undefined),
+    /** The functions behind the names, each in its caller's context. As in other clients, one event calls a function once. */
+    called(names: readonly string[]): Watcher[] {
+      const calls = new Map<Watcher, Watcher>();
+      for (const name of names) {
+        const { watcher, asCaller } = byName.get(name) ?? {};
+        if (watcher && asCaller && !calls.has(watcher)) calls.set(watcher, (event) => asCaller(() => watcher(event)));
+      }
+      return [...calls.values()];
+    },
     forget,
     forgetAll: () => forget([...byName.keys()]),
   };

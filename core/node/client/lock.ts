@@ -13,6 +13,7 @@ import type { Intruder, Recipe } from '../../machines/lock/line.ts';
 import type { ErrorName } from '../../zk/errors.ts';
 import type { Acl } from '../../zk/messages.ts';
 import { lockLost } from '../recorder/shared-recording.ts';
+import { callerContext } from './caller-context.ts';
 import { checkedController } from './checked-signal.ts';
 import { whenAborted } from './when-aborted.ts';
 import type { RecipeSession } from './session.ts';
@@ -81,6 +82,7 @@ export interface Term {
 export function acquireLock(session: RecipeSession, input: LockInput, { signal }: LockOptions): Promise<Lock> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
+    const asCaller = callerContext();
     let state: LockState = 'held';
     let isIntruded = false;
     let cancelWatch = () => {};
@@ -141,7 +143,7 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
       ended ??= next;
       if (!certain) return;
       const reason = new Error(`the lock on ${input.path} is ${ended}`);
-      certain.abort(ended === 'released' ? reason : lockLost(reason));
+      asCaller(() => certain!.abort(ended === 'released' ? reason : lockLost(reason)));
     }
 
     /** A process that was paused doesn't know yet that its session was suspended. */

@@ -111,7 +111,7 @@ export interface Operations {
   addWatch(path: string, mode: WatchMode, watcher: Watcher): Promise<void>;
   /**
    * Removes this client's watches on a path: all of them, unless you give a `table`. The call rejects with `NoWatcher`
-   * if there are none.
+   * if there are none. Recipes such as `follow` set theirs again.
    */
   removeWatches(path: string, table?: WatchTable): Promise<void>;
   /** Lists the paths of this session's ephemeral znodes, or only those that start with `prefix`. */

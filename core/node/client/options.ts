@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { clientPresets, type ClientBehaviour } from '../../machines/session/behaviour.ts';
 import type { Credential } from '../../machines/session/events.ts';
@@ -76,8 +75,6 @@ const maxInt32 = 2 ** 31 - 1;
 
 interface Settings extends Required<Omit<ClientOptions, 'name' | 'tls' | 'trace' | 'auth'>> {
   auth: Credential[];
-  /** Whether `behaviour` is a preset other than our own. */
-  imitates: boolean;
 }
 
 function wholeNumberOf(unit: string): v.GenericSchema<unknown, number | undefined> {
@@ -110,8 +107,6 @@ const clientOptions = strictOptions({
   behaviour: v.optional(v.custom(isBehaviour, 'one of clientPresets, or an object with all its fields')),
 } satisfies Record<keyof ClientOptions, unknown>);
 
-const imitations = Object.values(clientPresets).filter((preset) => preset !== clientPresets.zooKeeper38);
-
 /**
  * Fills in the defaults, and catches here what would otherwise fail inside a socket's callback, where no caller can.
  *
@@ -126,9 +121,8 @@ export function readOptions(
   checkOptions(schema, options, `${caller}: options`);
   const { timeoutMs = 10_000, closeWithinMs = 2000, behaviour = clientPresets.zooKeeper38 } = options;
   const { connectWithinMs = timeoutMs, maxRequestBytes = maxFrameBytes, auth = [], probeQuorum = true } = options;
-  const imitates = imitations.some((preset) => isDeepStrictEqual(preset, behaviour));
   const limits = { timeoutMs, connectWithinMs, closeWithinMs, maxRequestBytes };
-  return { ...limits, auth: readAuth(auth, maxRequestBytes), behaviour, imitates, probeQuorum };
+  return { ...limits, auth: readAuth(auth, maxRequestBytes), behaviour, probeQuorum };
 }
 
 /** A credential too large for the server would end every connection. */

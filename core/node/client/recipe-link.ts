@@ -11,7 +11,7 @@ import type { Typed } from '../../trace/record.ts';
 import { errors, type ErrorName } from '../../zk/errors.ts';
 import type { LeaseMonitor } from './lease-monitor.ts';
 import type { RecipeRules, RequestRule } from './recipe-rules.ts';
-import { isWorthRetrying, retryDelayMs } from './retry-rules.ts';
+import { isTemporary, isWorthRetrying, maxRetries, retryDelayMs } from './retry-rules.ts';
 import { withReason } from './zookeeper-error.ts';
 
 export interface LinkedRecipe {
@@ -79,11 +79,9 @@ export class RecipeLink {
     this.#prompt('connected');
   }
 
-  /** The session is over, although the program hasn't closed it, and no other will follow. */
-  lastSessionEnded(error: ErrorName): void {
-    const { rules, path } = this.#recipe;
-    if (this.#hasHeld && rules.states[this.#state]?.endsUnnoticed)
-      process.emitWarning(withReason(`no longer registered at ${path}`, error));
+  /** Makes the machine watch its znode again. */
+  renewWatches(): void {
+    this.#prompt(this.#recipe.rules.requests['attend']!.repeatedBy!);
   }
 
   /** Its caller has had the last answer. Unlike a lock, a registrar that has failed doesn't clean up or stop by itself. */
@@ -128,7 +126,11 @@ export class RecipeLink {
     const failing = this.#failingOf(id);
     if (!isWorthRetrying(error, ++failing.failures)) {
       const problem = this.#problemOf(id);
-      if (problem === undefined) return this.#pass({ type: 'replied', id, error, body: null });
+      const givesUp = this.#state === this.#recipe.rules.starting && !isTemporary(error);
+      if (problem === undefined || (givesUp && failing.failures > maxRetries))
+        return this.#pass({ type: 'replied', id, error, body: null });
+      // The refusal may come from a race, such as a parent that was deleted right after it had been created.
+      if (givesUp) return this.#retry(id, rule, retryDelayMs(failing.failures));
       if (!failing.hasWarned) this.#warn(problem, error);
       failing.hasWarned = true;
       // Node emits a warning on the next tick, and a program may exit as soon as its call has resolved.

@@ -22,14 +22,12 @@ export interface StateRule {
   role?: 'waiter' | 'holder';
   /** The requests whose errors the machine would pass on to nobody, and what their failure means. */
   mustSucceed?: { requests: readonly string[]; problem: string };
-  /** For a registration, which has no state or signal to show that its session is over. */
-  endsUnnoticed?: true;
 }
 
 export interface RecipeRules {
   requests: Readonly<Record<string, RequestRule>>;
   states: Readonly<Record<string, StateRule>>;
-  /** The state in which the call itself still fails, as long as the recipe has held nothing. */
+  /** The state in which the call itself still fails, as long as the recipe has held nothing. Later, a lasting refusal there ends the recipe. */
   starting?: string;
 }
 
@@ -75,14 +73,11 @@ export const registrarRules: RecipeRules = {
     delete: onZnode,
   },
   states: {
-    away: { endsUnnoticed: true },
     registering: {
-      endsUnnoticed: true,
       mustSucceed: { requests: ['register', 'makeList', 'look'], problem: 'can’t restore the registration' },
     },
     registered: {
       role: 'holder',
-      endsUnnoticed: true,
       mustSucceed: { requests: ['attend'], problem: 'can’t watch the registration' },
     },
     withdrawing: { mustSucceed: { requests: ['look', 'delete'], problem: 'can’t withdraw the registration' } },

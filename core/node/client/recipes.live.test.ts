@@ -587,7 +587,7 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
 
     test('is not withdrawn for another session that has it by now', async () => {
       const [ana, bo] = [await behindProxy({ timeoutMs: 2000 }), await client()];
-      const registration = await ana.register(path, 'old');
+      const registration = await ana.register(path, 'old', { ended() {} });
       const next = bo.register(path, 'new');
       proxy.freeze();
       await next;

@@ -7,7 +7,7 @@ import { acquireLock, type Lock, type LockOptions, type Term } from './lock.ts';
 import { checkOptions, strictOptions, type EntriesOf } from '../wire/check-options.ts';
 import { aclOption, rejectNextTurn, type Data, validData, validFunction, validPath } from './arguments.ts';
 import { lead } from './lead.ts';
-import { register, type Registration } from './register.ts';
+import { register, type RegisterOptions, type Registration } from './register.ts';
 import { withAcl, type SubmitRequest } from './requests.ts';
 import type { ClientSession, RecipeSession } from './session.ts';
 import type { ZooKeeperError } from './zookeeper-error.ts';
@@ -64,7 +64,7 @@ export interface Recipes {
    *
    * @see docs/client/locks.md#register-a-service
    */
-  register(path: string, data?: Data, options?: Pick<LockOptions, 'acl'>): Promise<Registration>;
+  register(path: string, data?: Data, options?: RegisterOptions): Promise<Registration>;
 }
 
 /** Creates the client's chroot znode, if it is missing. */
@@ -100,14 +100,17 @@ export function clientRecipes(session: ClientSession, createChroot: CreateChroot
       return call(valid, (session) => lead(session, input, work, valid));
     },
     register(path, data = '', options = {}) {
-      const { acl } = checkOptions(registerOptions, options, 'options');
+      const valid = checkOptions(registerOptions, options, 'options');
       const entry = [validPath(path), validData(data)] as const;
-      return call({ acl }, (session) => register(session, ...entry));
+      return call(valid, (session) => register(session, ...entry, valid));
     },
   };
 }
 
-const registerOptions = strictOptions({ acl: aclOption });
+const registerOptions = strictOptions({
+  acl: aclOption,
+  ended: v.optional(v.custom<RegisterOptions['ended']>((ended) => typeof ended === 'function', 'a function')),
+} satisfies EntriesOf<RegisterOptions>);
 
 const lockOptions = strictOptions({
   signal: v.pipe(

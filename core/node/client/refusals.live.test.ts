@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { describe, test, type TestContext } from 'vitest';
 import { createActor, waitFor } from 'xstate';
-import { editingRelay } from '../../../e2e/servers/editing-relay.ts';
 import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ClientOptions } from '../client.ts';
@@ -14,7 +13,6 @@ import { lockOn, sessionOn, withLock } from '../machines/zookeeper.ts';
 const server = zookeeper?.split(',')[0] ?? '';
 const fresh = () => `/${randomUUID()}`;
 const allBut = (perms: number) => [{ perms: 31 - perms, scheme: 'world', id: 'anyone' }];
-const mayCreate = 4;
 const mayDelete = 8;
 
 async function client({ onTestFinished }: TestContext, where = server, options: ClientOptions = {}) {
@@ -36,29 +34,6 @@ describe.concurrent('on a real ZooKeeper', needs(anyZooKeeper), () => {
     await zk.setAcl(path, allBut(0));
     await zk.lock(path);
     context.expect(about(path)).toEqual([warning]);
-  });
-
-  test('a registration that can’t be restored warns, and comes back', async (context) => {
-    const zk = await client(context);
-    const path = fresh();
-    await zk.register(`${path}/ana`);
-    await zk.setAcl(path, allBut(mayCreate));
-    await zk.delete(`${path}/ana`);
-    await context.expect.poll(() => about(`can’t restore the registration ${path}/ana: NoAuth`)).toHaveLength(1);
-    await zk.setAcl(path, allBut(0));
-    await context.expect.poll(() => zk.getChildren(path)).toEqual(['ana']);
-  });
-
-  test('a registration warns when its last session expires', async (context) => {
-    // A greeting's password begins at byte 28. A server takes a session with a wrong one for expired.
-    const relay = await editingRelay(server, (frame) => ({
-      pass: frame.readInt32BE(0) === 0 ? frame.fill(0, 28, 44) : frame,
-    }));
-    context.onTestFinished(relay.close);
-    const path = fresh();
-    await (await client(context, relay.hostPort)).register(path);
-    relay.cut();
-    await context.expect.poll(() => about(`no longer registered at ${path}: SessionExpired`)).toHaveLength(1);
   });
 
   test('a lock names the refusal of an ancestor, and leaves nothing to warn of', async (context) => {

@@ -1,7 +1,18 @@
 import { errors, type ErrorName } from '../../zk/errors.ts';
+import type { Acl } from '../../zk/messages.ts';
 import { base64, type Data } from './arguments.ts';
 import type { RecipeStep } from './driver.ts';
+import { endReporter, isClosed } from './report-end.ts';
 import type { RecipeSession } from './session.ts';
+import type { ZooKeeperError } from './zookeeper-error.ts';
+
+/** The options of {@link ZooKeeper.register}. */
+export interface RegisterOptions {
+  /** The same as in {@link LockOptions}. */
+  acl?: Acl[] | undefined;
+  /** Gets the error if the registration can't be kept, such as `SessionExpired`. Without it, that error is uncaught. */
+  ended?: ((error: ZooKeeperError) => void) | undefined;
+}
 
 /** What {@link ZooKeeper.register} resolves to. */
 export interface Registration extends AsyncDisposable {
@@ -13,7 +24,12 @@ export interface Registration extends AsyncDisposable {
 }
 
 /** Runs the registrar on the session until it withdraws. Resolves when it has registered for the first time. */
-export function register(session: RecipeSession, path: string, data: Data): Promise<Registration> {
+export function register(
+  session: RecipeSession,
+  path: string,
+  data: Data,
+  { ended }: RegisterOptions,
+): Promise<Registration> {
   return new Promise((resolve, reject) => {
     const input = { path, strategy: 'ownEntry', data: base64(data), restores: true };
     let registered = false;
@@ -21,28 +37,48 @@ export function register(session: RecipeSession, path: string, data: Data): Prom
     let mayHaveCreated = false;
     let withdrawn: Promise<void> | undefined;
     let confirm = () => {};
+    let hasEnded = false;
+    const reportEnd = endReporter(session, ended, () => withdrawn !== undefined);
     const { deliver, unsubscribe } = session.runRecipe(
       session,
       { kind: 'registration', input },
       { onStep, onLeftBehind: () => confirm() },
     );
+    const stopListening = session.subscribe(({ type }) => {
+      const isOver = type === 'authFailed' || type === 'closed' || (type === 'expired' && !session.opensAnother);
+      if (isOver && registered) end('SessionExpired');
+    });
 
     function onStep(step: RecipeStep): void {
       if (step.to === 'withdrawn') {
-        unsubscribe();
+        stop();
         return confirm();
       }
+      if (registered && step.to === 'refused') return end(step.event['error'] as ErrorName);
       registered ||= step.to === 'registered';
       if (registered) return resolve({ withdraw, [Symbol.asyncDispose]: withdraw });
       mayHaveCreated ||= isUncertainCreate(step);
       const error = refused(step);
       if (error === undefined) return;
-      unsubscribe();
+      stop();
       reject(session.errorOf(error, `register ${path}`, error === 'SessionExpired' || !mayHaveCreated));
+    }
+
+    function end(error: ErrorName): void {
+      if (hasEnded || withdrawn) return;
+      stop();
+      if (!isClosed(session)) reportEnd(session.errorOf(error, `register ${path}`));
+    }
+
+    function stop(): void {
+      hasEnded = true;
+      stopListening();
+      unsubscribe();
     }
 
     function withdraw(): Promise<void> {
       withdrawn ??= new Promise((resolve) => {
+        if (hasEnded) return void setImmediate(resolve);
         confirm = resolve;
         deliver('registrar', { type: 'withdraw' });
       });

@@ -62,7 +62,7 @@ export class SessionKeeper implements Keeper {
     const input = { timeoutMs, servers: servers.length, resume, auth };
     const continues = this.#recorded;
     const recorded = continues && recording.active?.machine({ machine: 'session', input, continues });
-    const driver = socketDriver(servers, input, { imitates: false, probeQuorum: false }, recorded);
+    const driver = socketDriver(servers, input, { probeQuorum: false }, recorded);
     const session = clientSession(driver, input, {
       closeWithinMs: this.#closeWithinMs,
       maxRequestBytes: maxFrameBytes,

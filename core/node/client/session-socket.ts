@@ -17,8 +17,7 @@ import { SharedWatches } from './shared-watches.ts';
 
 export interface SocketSettings {
   probeQuorum: boolean;
-  /** Whether it behaves like another library, and so keeps asking for a session that a server has lost with its data. */
-  imitates: boolean;
+  imitates?: false;
   /** Called when a connection ends, unless the client itself ended it. */
   onFailure?: (server: ServerAddress, failure: FailedAttempt) => void;
   keeper?: Keeper;
@@ -54,9 +53,7 @@ export function sessionSocket(owner: SocketOwner, settings: SocketSettings): Ses
   const { now, isConnected, deliver } = owner;
   const lease = new LeaseMonitor({ isConnected, sendProbe: settings.probeQuorum ? sendProbe : undefined }, now);
   const setup = connectionSetup();
-  const dataLoss = dataLossDetector(now, () => {
-    if (!settings.imitates) deliver({ type: 'received', message: sessionIsGone });
-  });
+  const dataLoss = dataLossDetector(now, () => deliver({ type: 'received', message: sessionIsGone }));
   const sockets = unrefableSockets();
   const connections = actorConnections({ now, onFailure, deliver: onEvent, dial: sockets.dial });
   const watches = new SharedWatches(owner.watches);

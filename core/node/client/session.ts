@@ -4,6 +4,7 @@ import type { ErrorName } from '../../zk/errors.ts';
 import { noSession, type Request } from '../../zk/messages.ts';
 import { deferredActions } from '../wire/clock.ts';
 import { explainLogin } from '../wire/explain-login.ts';
+import { callerContext, type CallerContext } from './caller-context.ts';
 import type { RecipeConnection, SessionDriver } from './driver.ts';
 import type { GuardedWork } from './guarded-work.ts';
 import { type clientWatchers, sessionListeners, isSessionEvent } from './listeners.ts';
@@ -44,6 +45,7 @@ export function clientSession(
 
   function onEffect(effect: SessionEffect): void {
     if (effect.type === 'replied') pending.settle(effect);
+    if (effect.type === 'replied' && effect.unwatched) listeners.tellSubscribers({ type: 'unwatched' });
     if (effect.type === 'connected') {
       granted = { sessionId: effect.sessionId, timeoutMs: effect.timeoutMs };
       pending.connected();
@@ -107,6 +109,8 @@ interface PendingRequest {
   request: Request;
   bytes: number;
   watcher: string | undefined;
+  /** Only with a watcher. */
+  asCaller: CallerContext | undefined;
   nullFor: ErrorName | undefined;
   onReply: ReplyCallback;
   /** False while it waits for a connection. */
@@ -136,9 +140,19 @@ function pendingRequests(
         return void setImmediate(onReply, error as ZooKeeperError, null);
       }
       const id = String(++count);
-      const watcher = options.watcher && watchers.name(options.watcher);
+      const watcher = options.watcher && watchers.name(options.watcher, request);
+      const asCaller = options.watcher && callerContext();
       const sent = driver.state() === 'connected';
-      const pending: PendingRequest = { request, bytes, watcher, nullFor: options.nullFor, onReply, sent, isNew: true };
+      const pending: PendingRequest = {
+        request,
+        bytes,
+        watcher,
+        asCaller,
+        nullFor: options.nullFor,
+        onReply,
+        sent,
+        isNew: true,
+      };
       byId.set(id, pending);
       driver.deliver(
         watcher === undefined ? { type: 'submit', id, request } : { type: 'submit', id, request, watcher },
@@ -151,9 +165,9 @@ function pendingRequests(
       for (const pending of byId.values()) pending.sent = true;
     },
     settle({ id, error, body, watching, unwatched }: Replied): void {
-      const { request, bytes, watcher, nullFor, onReply, sent, isNew } = byId.get(id)!;
+      const { request, bytes, watcher, asCaller, nullFor, onReply, sent, isNew } = byId.get(id)!;
       byId.delete(id);
-      if (watcher !== undefined) watchers.settle(watcher, watching === true);
+      if (watcher !== undefined) watchers.settle(watcher, watching ? asCaller : undefined);
       if (unwatched !== undefined) watchers.forget(unwatched);
       const tooLarge = error === 'ConnectionLoss' && sent ? limit.lost(request, bytes) : undefined;
       if (tooLarge !== undefined) return onReply(tooLarge, null);

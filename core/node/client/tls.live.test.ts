@@ -1,4 +1,5 @@
 /** On one Apache server, with a plain port and a TLS port that requires a client certificate. */
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -54,6 +55,14 @@ describe('TLS', needs(javaZooKeeper, findOpenSsl()), () => {
   afterAll(async () => {
     await server.stop();
     rmSync(folder, { recursive: true });
+  });
+
+  test('checkServerIdentity runs in the context of connect, whoever causes the connection', () => {
+    const storage = new AsyncLocalStorage<string>();
+    const checkServerIdentity = () => new Error(storage.getStore());
+    const [{ tls }] = storage.run('connect', () => withTls(readConnectString(secure).servers, { checkServerIdentity }));
+    const error = storage.run('stranger', () => tls!.connection.checkServerIdentity!('', {} as never));
+    expect(error?.message).toBe('connect');
   });
 
   test('a client is known by its certificate, and reads what spans many records', async () => {

@@ -1,4 +1,5 @@
 import { ArgumentError, formatValue, rejecting, validFunction } from './arguments.ts';
+import { callerContext } from './caller-context.ts';
 import type { SessionState } from './driver.ts';
 import { clientFollow, type Follow } from './follow.ts';
 import { sessionEventNames, type SessionEvents, type SessionListener } from './listeners.ts';
@@ -57,7 +58,9 @@ export function zooKeeper(session: ClientSession, createChroot: CreateChroot): Z
     on(type, listener) {
       if (!sessionEventNames.includes(type))
         throw new ArgumentError(`unknown event ${formatValue(type)}; the events are ${sessionEventNames.join(', ')}`);
-      return session.on(type, validFunction(listener, 'a listener'));
+      validFunction(listener, 'a listener');
+      const asCaller = callerContext();
+      return session.on(type, (event) => asCaller(() => listener(event)));
     },
     close: session.close,
   };

@@ -1,4 +1,5 @@
 /** Checks a user's TLS options, and applies them to servers. No message repeats a value, which may be a key. */
+import { AsyncResource } from 'node:async_hooks';
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { checkServerIdentity, type ConnectionOptions, createSecureContext, type SecureContext } from 'node:tls';
@@ -46,7 +47,8 @@ export function withTls(
   const options = tls === true ? {} : tls;
   checkShape(options);
   const secureContext = secureContextOf(options, prefix);
-  const checkName = options.checkServerIdentity ?? checkServerIdentity;
+  // A reconnection may start from the request of any caller.
+  const checkName = AsyncResource.bind(options.checkServerIdentity ?? checkServerIdentity);
   return servers.map((server) => {
     const name = options.servername || server.host;
     const connection: ConnectionOptions = {
