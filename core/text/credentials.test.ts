@@ -1,5 +1,8 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { withoutCredentials } from './credentials.ts';
+import { leakedPart, shapedSecret } from './fixtures/shaped-secrets.ts';
 
 test.each([
   ['to postgres://report:horse@db/reports', 'to postgres://report:***@db/reports'],
@@ -58,6 +61,32 @@ test.each([
   'INFO [main:Environment@100] - wrote mailto:ana@example.com as worker:4711@host',
   'pulled zookeeper:3.9@sha256:0123 and npm:left-pad@1.3.0 for lock:Mutex@a1b2c3d',
   'user_id="17" user_name="ana" user_count=2',
+  'npm_config_registry is unset on prod-sk-kafka-broker-0001 for task-0123456789abcdef0123',
+  'created /locks/_c_0f8fad5b-d9cb-469f-a165-70867728950e-lock-0000000012 in session 0x39511aa00c40021',
+  `pulled sha256:${'0123456789abcdef'.repeat(4)} at commit ${'0123456789'.repeat(4)}`,
+  'at org.apache.zookeeper.ClientCnxnSocketNIO.doTransport(ClientCnxnSocketNIO.java:344)',
+  '-----BEGIN CERTIFICATE----- is not a PRIVATE KEY',
 ])('%s stays as it is', (line) => {
   expect(withoutCredentials(line)).toBe(line);
+});
+
+test('a secret of a known shape is masked wherever it stands, and the words around it stay', () => {
+  const surroundings = fc.constantFrom(
+    ['', ''],
+    ['"', '"'],
+    ['(', ').'],
+    ['id=', '&page=2'],
+    ['["a","', '"]'],
+    ['for%20', ''],
+    ['line\\n', '\\n'],
+    ['\x1b[32m', '\x1b[0m'],
+  );
+  fc.assert(
+    fc.property(shapedSecret, surroundings, (secret, [before, after]) => {
+      const masked = withoutCredentials(`failed ${before}${secret.text}${after} again`);
+      expect(leakedPart(secret, masked)).toBeUndefined();
+      expect(masked).toMatch(/^failed .*\*{3}.* again$/);
+    }),
+    { seed: 1, numRuns: sampled(10_000) },
+  );
 });

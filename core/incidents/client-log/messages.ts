@@ -348,7 +348,10 @@ const maxQuoteLength = 300;
 /** All text that a report takes from a log passes through here, because reports are attached to tickets. */
 export function quoted(text: string): string {
   // A password that the cut divides must still be seen with the `@` that follows it.
-  const masked = withoutCredentials(text.trim().slice(0, 2 * maxQuoteLength));
+  const start = text.trim().slice(0, 2 * maxQuoteLength);
+  let masked = withoutCredentials(start);
+  // Masking shortens the text, which can bring its last word into view, and half of a secret may have no known shape.
+  if (start.length === 2 * maxQuoteLength) masked = masked.replace(/[^\s*]{1,100}$/, '');
   // This copies the text, because a substring would keep the file's whole chunk in memory.
   return ` ${masked.slice(0, maxQuoteLength)}`.slice(1);
 }

@@ -3,7 +3,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
+import { leakedPart, shapedSecret } from '../../text/fixtures/shaped-secrets.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
 const example = 'docs/examples/incident/two-jobs';
@@ -64,4 +67,28 @@ test.each([
   const { report, page } = await open({ 'ana.log': log.replace('writing line 5\n', `writing line 5 ${more}\n`) });
   expect(report).toContain('writing line 5 ');
   expect(report + page).not.toContain('correct');
+});
+
+test('no output of open has a part of a secret with a known shape', { timeout: 120_000 }, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'app.log');
+  const time = '2026-03-14 02:00:01,000';
+  const layouts: ((text: string) => string)[] = [
+    (text) => `${time} ERROR zookeeper rejected ${text}`,
+    (text) => `${time} ERROR zookeeper rejected it\njava.io.IOException: ${text}\n\tat a.B.c(B.java:1)`,
+    (text) => JSON.stringify({ time, level: 'error', msg: 'zookeeper rejected', err: { detail: text } }),
+  ];
+  const cases = fc.tuple(fc.array(shapedSecret, { minLength: 1, maxLength: 8 }), fc.nat(280));
+  for (const [at, [secrets, padding]] of fc.sample(cases, { seed: 1, numRuns: sampled(90) }).entries()) {
+    // The padding moves the secrets across the places where a quote is cut.
+    const text = `${'. '.repeat(padding / 2)}${secrets.map((secret) => secret.text).join(' ')}`;
+    const expiry = `${time} WARN Unable to reconnect to ZooKeeper service, session 0x1a has expired ${text}`;
+    writeFileSync(file, `${layouts[at % layouts.length]!(text)}\n${expiry}\n`);
+    const [plain, json] = [await callZootrope('open', file), await callZootrope('open', file, '--json')];
+    const { report, page } = await open({ 'ana.log': log.replace('line 5\n', () => `line 5 ${text}\n`) });
+    expect(plain.stdout).toContain('zookeeper rejected');
+    const all = [plain.stdout, plain.stderr, json.stdout, report, page].join('\n');
+    expect(secrets.flatMap((secret) => leakedPart(secret, all) ?? [])).toEqual([]);
+  }
 });
