@@ -22,7 +22,7 @@ export function decodeUtf8(bytes: Uint8Array, from = 0, to = bytes.length): stri
   }
 }
 
-/** Replaces each malformed sequence with U+FFFD, as a Java server does. */
+/** Replaces each malformed sequence with U+FFFD. A Java server does so too, but may write fewer of them, as for an encoded surrogate. */
 export function decodeUtf8Loosely(bytes: Uint8Array, from = 0, to = bytes.length): string {
   return utf8toStringLoose(plainView(bytes, from, to));
 }
