@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
-import { tmpdir } from 'node:os';
+import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { readTrace } from '../../trace/ndjson.ts';
@@ -9,7 +9,7 @@ import { statusPath, tracePath } from '../../trace/recording/watch-protocol.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { refusingRelay } from '../fixtures/refusing-relay.ts';
 import { startEnsemble } from '../serve/start-ensemble.ts';
-import { retryingProgram, startWatch } from '../watch/fixtures/watched.ts';
+import { retryingProgram, startWatch, startWatchWith } from '../watch/fixtures/watched.ts';
 import { listenOnLoopback } from '../wire/loopback-http.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-watch-test-'));
@@ -97,12 +97,21 @@ describe('with a program', { timeout: 60_000 }, () => {
   test.skipIf(isWindows).each([
     ['SIGINT', 'process.on("SIGINT", () => process.exit(5));', 5],
     ['SIGTERM', '', 143],
+    ['SIGUSR2', '', 128 + constants.signals.SIGUSR2],
   ] as const)('it passes on %s, and saves the recording', async (signal, handler, status) => {
     const out = join(folder, `${signal}.ndjson`);
     const watch = startWatch('--out', out, '--', ...retryingProgram(`process.stdin.resume(); ${handler}`));
     await watch.printed('stdout', /done/);
     watch.child.kill(signal);
     expect([(await watch.done).exit, triesIn(readFileSync(out, 'utf8'))]).toEqual([status, 2]);
+  });
+
+  test('it leaves the port of NODE_OPTIONS=--inspect to the program', async () => {
+    const free = await listenOnLoopback(0);
+    await free.close();
+    const env = { ...process.env, NODE_OPTIONS: `--inspect=${free.port}` };
+    const { stdout } = await startWatchWith({ env }, ['--', process.execPath, '-p', 'inspector.url()']).done;
+    expect(stdout).toContain(`ws://127.0.0.1:${free.port}/`);
   });
 
   test('it serves the trace to its own page only, and lets that page fetch the end', async () => {

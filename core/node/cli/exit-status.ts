@@ -134,18 +134,17 @@ export function whenToldToStop(ifOutputCloses: 'fails' | 'succeeds'): Promise<vo
  * @param listener also gets SIGTERM when the npx that started the command has ended.
  * @returns a function that gives the signals their default effect again.
  */
-export function onStopSignal(listener: (signal: NodeJS.Signals) => void): () => void {
-  let last: { signal: NodeJS.Signals; atMs: number } | undefined;
+export function onSignals(caught: readonly NodeJS.Signals[], listener: (signal: NodeJS.Signals) => void): () => void {
+  let isStopping = false;
   const receive = (signal: NodeJS.Signals) => {
-    if (last?.signal === signal && performance.now() - last.atMs < echoMs) return;
-    last = { signal, atMs: performance.now() };
+    isStopping ||= signals.some((stop) => stop === signal);
     listener(signal);
   };
-  const parentWatch = onNpxEnd(() => last ?? receive('SIGTERM'));
-  for (const signal of signals) process.on(signal, receive);
+  const parentWatch = onNpxEnd(() => isStopping || receive('SIGTERM'));
+  for (const signal of caught) process.on(signal, receive);
   return () => {
     clearInterval(parentWatch);
-    for (const signal of signals) process.off(signal, receive);
+    for (const signal of caught) process.off(signal, receive);
   };
 }
 

@@ -70,6 +70,7 @@ test('reports a lost connection, and what it finds when it is back', async () =>
 test.each([
   ['NoAuth', '--auth or $ZOOTROPE_AUTH'],
   ['Unimplemented', 'ZooKeeper 3.6 or later'],
+  ['MarshallingError', 'WatchManagerOptimized'],
 ] as const)('explains a server that answers %s', async (error, hint) => {
   const { relay, observe } = await setUp();
   relay.refuse = ({ op }) => (op === 'addWatch' ? error : undefined);

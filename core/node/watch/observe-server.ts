@@ -77,6 +77,9 @@ function cannotObserve(connectString: string, { name }: ZooKeeperError, { auth =
     NoAuth: '; --auth or $ZOOTROPE_AUTH takes credentials, such as digest:USER:PASSWORD',
     SessionClosedRequireSaslAuth: `; ${explainLogin(auth, '--auth digest:USER:PASSWORD')}`,
     Unimplemented: `; ${tooOld}`,
+    // `WatchManagerOptimized` throws on a recursive watch, and the server reports any such exception under this name.
+    MarshallingError:
+      '; --on needs recursive watches, which a server lacks if its zookeeper.watchManagerName is WatchManagerOptimized',
     // An old server hangs up on a request that it doesn't know.
     ConnectionLoss: `; ${tooOld}`,
   };
