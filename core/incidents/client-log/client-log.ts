@@ -143,7 +143,8 @@ export interface MessageTraits {
     | 'reached'
     | 'serverAccepted'
     | 'serverClosed'
-    | 'serverExpired';
+    | 'serverExpired'
+    | 'serverEnded';
   /** What got no answer, if the client wasn't simply waiting for any sign of the server. */
   awaited?: 'heartbeat' | 'request';
   /** For a connection, whether it is the first of a client object or a later one. Only Curator says. */
@@ -254,6 +255,8 @@ export interface ServedSession {
   hungUpMs?: number;
   /** The line in which the server expired it. */
   expiry?: LogMessage;
+  /** The line in which the server ended it, which follows both an expiry and a client's request to close it. */
+  ending?: LogMessage;
 }
 
 /** Files with the same `name` belong to one client, such as `app.log.1` and `app.log`. Their order doesn't matter. */

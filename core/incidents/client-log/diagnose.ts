@@ -10,6 +10,7 @@ import type {
   LossDiagnosis,
   LostConnection,
   ReadOptions,
+  ServedSession,
   UnknownErrors,
 } from './client-log.ts';
 import { leastTimeoutMs, shortTimeoutAdvice } from './explain-silence.ts';
@@ -44,20 +45,26 @@ interface Account extends LossDiagnosis, LossCause {
 /** @returns an entry for each process: those that lost a session first, and those without a diagnosis last. */
 export function diagnoseLogs(files: readonly LogFile[], options?: ReadOptions): DiagnosedClient[] {
   const rank = ({ judgement }: DiagnosedClient): number => (judgement ? Number(judgement.expired) : -1);
-  return readClientLogs(files, options)
-    .map(diagnose)
-    .sort((a, b) => rank(b) - rank(a));
+  const logs = readClientLogs(files, options);
+  const served = logs.flatMap((log) => log.served);
+  return logs.map((log) => diagnose(log, served)).sort((a, b) => rank(b) - rank(a));
 }
 
 /** More would bury the main answer. */
 const mostAsides = 2;
 
-function diagnose(log: ClientLog): DiagnosedClient {
+/** @param served what any of the logs says as a server's. */
+function diagnose(log: ClientLog, served: ServedSession[]): DiagnosedClient {
   const { name, title, isRecognised, excerpt, unknownErrors } = log;
   const client = { name, title, isRecognised, excerpt, unknownErrors, isClosed: log.sessions.at(-1)?.end === 'closed' };
   const findings = summarise(log.findings);
   const serious = findings.filter(({ kind }) => meanings[kind].effect !== 'minor');
-  const accounts = [accountOfLosses(log), accountOfExpiries(log), accountOfFinding(serious[0]), accountOfPause(log)];
+  const accounts = [
+    accountOfLosses({ ...log, served }),
+    accountOfExpiries(log),
+    accountOfFinding(serious[0]),
+    accountOfPause(log),
+  ];
   const main =
     accounts.find((account) => account && account.weightMs >= 0) ?? accounts[0] ?? accountOfFinding(findings[0]);
   if (!main) return client;

@@ -1,8 +1,8 @@
 /** Explains one lost connection in a client's log. Where the log doesn't decide, it lists possible causes. */
-import { formatPreciseDuration } from './format.ts';
+import { formatPreciseDuration, placeOf } from './format.ts';
 import { formatList } from '../../text/sentence.ts';
 import type { ClientLog, Expiry, FailureReason, LogMessage, LossCause, LostConnection } from './client-log.ts';
-import { describeOutcome, isOutcomeOpen, mayBeShutdown } from './explain-outcome.ts';
+import { describeOutcome, isOutcomeOpen, mayBeShutdown, serverEndOf } from './explain-outcome.ts';
 import {
   cannotTell,
   explainLateTimeout,
@@ -27,7 +27,7 @@ export const reasonLabels: Readonly<Record<FailureReason, string>> = {
 export function explainLoss(loss: LostConnection, log: ClientLog): LossCause {
   // Failures that begin much later may be those of another outage, if lines are missing.
   const cause = causeOf(loss.failedAgainSoon ? loss : { ...loss, retries: new Set() }, log);
-  const rest = `${describeRetries(loss, log)}${describeOutcome(loss, log)}${describeOthers(log)}`;
+  const rest = `${describeRetries(loss, log)}${describeOutcome(loss, log)}${citeServer(loss, log)}${describeOthers(log)}`;
   return { ...cause, text: `${cause.text}${rest}` };
 }
 
@@ -39,6 +39,9 @@ function causeOf(loss: LostConnection, log: ClientLog): LossCause {
   if (loss.phase !== 'connected') return explainLateTimeout(loss) ?? explainAttempt(loss, log);
   if (loss.silentMs !== undefined) return explainMeasuredSilence(loss, loss.silentMs, log);
   if (loss.why === 'silent') return explainSilence(loss, log);
+  const end = serverEndOf(loss, log);
+  if (end && isCauseOf(end, loss))
+    return end.kind === 'serverExpired' ? explainSuddenExpiry(loss, log) : closedOnRequest;
   if (loss.expiry) return explainLostSession(loss, loss.expiry, log);
   if (mayBeShutdown(loss))
     return { whose: 'unknown', text: 'The connection ended, as it also does when a program closes its session.' };
@@ -51,6 +54,29 @@ function causeOf(loss: LostConnection, log: ClientLog): LossCause {
     text: `The connection to ZooKeeper was lost${orNever}.${alive} These lines don’t say why.`,
   };
 }
+
+function citeServer(loss: LostConnection, log: ClientLog): string {
+  const end = serverEndOf(loss, log);
+  if (!end) return '';
+  const message = end.text.replace(/^.*(?=Expiring session|Processed session|Submitting global)/, '');
+  return ` The server logged “${message}” (${placeOf(end)}).`;
+}
+
+/** How far apart two hosts may date the end of a session, and the closing of its connection that follows. */
+const skewMs = 1000;
+
+/** Whether the connection broke because a server had ended the session. */
+function isCauseOf(end: LogMessage, loss: LostConnection): boolean {
+  if (loss.mayBeOfOther || loss.retries.has('refused')) return false;
+  // No timeout explains an expiry that the server didn't declare, whatever the two clocks say.
+  if (end.kind === 'serverEnded' && loss.expiry?.by === 'server') return true;
+  return loss.text !== loss.expiry?.text && Math.abs(end.atMs - loss.atMs) <= skewMs;
+}
+
+const closedOnRequest: LossCause = {
+  whose: 'unknown',
+  text: 'A client most likely closed the session: a server ended it, and logged no expiry before that. Look for code that closes it, or for another client that has its id and password.',
+};
 
 function describeRetries({ retries, atMs, lastMs, hasFailedAttempt }: LostConnection, log: ClientLog): string {
   if (retries.size === 0) return '';
@@ -146,7 +172,13 @@ function explainHangUp({ retries, backWith, resumed, atMs, session }: LostConnec
 }
 
 function explainLostSession(loss: LostConnection, expiry: Expiry, log: ClientLog): LossCause {
-  if (loss.text === expiry.text) return { whose: 'unknown', text: 'The session is gone. These lines don’t say why.' };
+  if (loss.text === expiry.text) {
+    const hasTimedOut = serverEndOf(loss, log)?.kind === 'serverExpired';
+    const why = hasTimedOut
+      ? `ZooKeeper hadn’t heard from the client in time. ${cannotTell}`
+      : 'These lines don’t say why.';
+    return { whose: 'unknown', text: `The session is gone. ${why}` };
+  }
   // A running client notices a silence a third of the timeout before the expiry. The shortest usual timeout is 4 s.
   const isSoon = expiry.atMs - loss.atMs <= (loss.session?.timeoutMs ?? 4500) / 3;
   const isSudden = isSoon && expiry.by === 'server';
@@ -164,7 +196,11 @@ function explainSuddenExpiry(loss: LostConnection, log: ClientLog): LossCause {
   // Some libraries don't detect silence themselves, and the application may report it late.
   if (loss.isSecondhand) return { whose: 'unknown', text: `${expired}. ${cannotTell}` };
   const before = linesBefore(loss.atMs, loss.session?.timeoutMs ?? 10_000, log);
-  const others = 'a server that was stalled or cut off from its leader, and another client that closed the session';
+  const stalled = 'a server that was stalled or cut off from its leader';
+  const hasTimedOut = serverEndOf(loss, log)?.kind === 'serverExpired';
+  const others = hasTimedOut
+    ? `${stalled}, and a network that lost the client’s heartbeats`
+    : `${stalled}, and another client that closed the session`;
   const texts = {
     ran: `${expired}. Your own process was running: it logged until then. Possible causes include ${others}.`,
     unknown: `${expired}. Possible causes include a pause in your own process, ${others}.`,

@@ -1,5 +1,5 @@
 /** Says what became of a session after its connection was lost. Only a later line with its id proves that it survived. */
-import type { ClientLog, Expiry, LogLines, LostConnection } from './client-log.ts';
+import type { ClientLog, Expiry, LogLines, LogMessage, LostConnection } from './client-log.ts';
 import { leastTimeoutMs } from './explain-silence.ts';
 import { formatPreciseDuration } from './format.ts';
 
@@ -23,19 +23,23 @@ function describeSession(loss: LostConnection, log: ClientLog): string {
   if (resumed) return describeSurvival(loss, resumed, log);
   if (mayBeShutdown(loss)) return '';
   const closed = closedMs === undefined ? '' : ` The client closed its session${since(loss, closedMs)}.`;
-  const expired = serverExpiryOf(loss, log);
-  const ended = expired ? ` A server ended the session${since(loss, expired.atMs)}.` : '';
+  const end = serverEndOf(loss, log);
+  // Another file has another clock.
+  const ended = end ? ` A server ended the session${end.file === loss.file ? since(loss, end.atMs) : ''}.` : '';
   return `${closed}${ended}${backWith ? describeNextConnection(loss, log) : describeOpenEnd(loss, log)}`;
 }
 
 /** Whether no later line bears on the session. */
 export function isOutcomeOpen(loss: LostConnection, log: ClientLog): boolean {
-  return !loss.backWith && !loss.resumed && loss.closedMs === undefined && !serverExpiryOf(loss, log);
+  return !loss.backWith && !loss.resumed && loss.closedMs === undefined && !serverEndOf(loss, log);
 }
 
-/** A server's lines may be in the same file. */
-function serverExpiryOf({ sessionId }: LostConnection, { served }: ClientLog): LogLines | undefined {
-  return served.find(({ session }) => session === sessionId)?.expiry;
+/** @returns the line in which a server expired the session, or else ended it, unless the log shows that it outlived this loss. */
+export function serverEndOf(loss: LostConnection, { served }: ClientLog): LogMessage | undefined {
+  if (loss.resumed || mayBeShutdown(loss)) return undefined;
+  const own = served.filter(({ session }) => session === loss.sessionId);
+  const ending = loss.closedMs === undefined ? own.find(({ ending }) => ending)?.ending : undefined;
+  return own.find(({ expiry }) => expiry)?.expiry ?? ending;
 }
 
 function since({ atMs }: LostConnection, laterMs = NaN): string {

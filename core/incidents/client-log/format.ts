@@ -1,3 +1,4 @@
+import type { LogLines } from './client-log.ts';
 import { formatDuration } from '../../text/duration.ts';
 
 /** @returns a measured duration: `340 ms`, `26.7 s`, `6 min 57 s`, `1 h 52 min`. */
@@ -12,3 +13,5 @@ export function formatPreciseDuration(ms: number): string {
 export function firstSentence(text: string): string {
   return /^(?:“[^”]*”|[^“])*?\.(?= |$)/.exec(text)?.[0] ?? text;
 }
+
+export const placeOf = ({ file, time }: LogLines): string => (time === undefined ? file : `${file} at ${time}`);

@@ -303,6 +303,14 @@ const patterns: readonly MessagePattern[] = [
   // ZooKeeper's servers.
   { kind: 'serverExpired', regex: concat(/Expiring session /, id, /, timeout of (?<timeoutMs>\d+)ms exceeded/) },
   {
+    kind: 'serverEnded',
+    regex: concat(
+      /(?:Processed session termination for sessionid:|Submitting global closeSession request for session) /,
+      id,
+      /\b(?! in ReadOnly)/,
+    ),
+  },
+  {
     kind: 'serverAccepted',
     regex: concat(/Established session /, id, / with negotiated timeout (?<timeoutMs>\d+) for /, serverOf),
   },

@@ -184,13 +184,13 @@ function servedIn(messages: readonly LogMessage[]): ServedSession[] {
   const served = new Map<string, ServedSession>();
   for (const message of messages) {
     const { kind, session, address, timeoutMs, atMs } = message;
-    if (session === undefined || (kind !== 'serverAccepted' && kind !== 'serverClosed' && kind !== 'serverExpired'))
-      continue;
+    if (session === undefined || !kind.startsWith('server')) continue;
     const entry = served.get(session) ?? { session, address, timeoutMs };
     entry.address ??= address;
     entry.timeoutMs ??= timeoutMs;
     if (kind === 'serverClosed') entry.hungUpMs = atMs;
     if (kind === 'serverExpired') entry.expiry = message;
+    if (kind === 'serverEnded') entry.ending = message;
     served.set(session, entry);
   }
   return [...served.values()];

@@ -1,6 +1,6 @@
 /** The answer for any number of logs, as the command and the page show it: one headline and a short list. */
 import { groupBy } from '../../collections/group-by.ts';
-import { firstSentence } from './format.ts';
+import { firstSentence, placeOf } from './format.ts';
 import type { LogLines } from './client-log.ts';
 import type { DiagnosedClient } from './diagnose.ts';
 import { mergeLines } from './findings.ts';
@@ -53,8 +53,6 @@ export function summariseLogs(logs: readonly DiagnosedClient[]): LogSummary | un
 }
 
 const amongLogs = (others: number): string => (others > 0 ? `, one of ${others + 1} such logs` : '');
-
-const placeOf = ({ file, time }: LogLines): string => (time === undefined ? file : `${file} at ${time}`);
 
 function describeLines(lines: LogLines): string {
   const { count, time, lastTime } = lines;
