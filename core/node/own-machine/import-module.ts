@@ -1,6 +1,7 @@
 /** Imports a user's module, which may be TypeScript. */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { compileDecorators } from './compile-decorators.ts';
 
 export interface ImportedModule {
   exports: Record<string, unknown> & { default?: object };
@@ -24,7 +25,7 @@ async function importTypeScript(file: string): Promise<ImportedModule> {
   const loader = createJiti(file, {
     ...options,
     transform(input) {
-      const code = compiler.transform(input);
+      const code = compiler.transform({ ...input, source: compileDecorators(input.source, input.filename ?? file) });
       for (const [, name] of code.matchAll(/\bvar (_\w+) = (?:_interop\w+\()?\s*(?:await jitiImport|require)\(/g))
         variables.add(name!);
       return { code };

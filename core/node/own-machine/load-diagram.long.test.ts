@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
@@ -51,6 +51,26 @@ test('TypeScript needs no loader, and its guards are labelled as they were writt
   const { stdout, stderr } = await figure('order.ts', code, '--format', 'mermaid');
   expect(stderr).toBe('');
   expect(stdout).toMatch(/Wanted[^]*;isPaid\(context\) .* most #62; #95;own\.least/);
+});
+
+const standard = `function named(_: unknown, { name }: { name: string | symbol }): void { state = String(name); }
+  class Order { @named accessor Wanted = 1; }`;
+const legacy = `function named(_: object, name: string): void { state = name; }
+  class Order { @named Wanted(): void {} }`;
+const experimental = '{ "compilerOptions": { "experimentalDecorators": true } }';
+
+test.each([
+  ['standard', standard, { 'tsconfig.json': '{}' }],
+  ['legacy', legacy, { 'tsconfig.json': experimental }],
+  ['inherited', legacy, { 'tsconfig.json': '{ "extends": "./base.json" }', 'base.json': experimental }],
+  ['referenced', legacy, { 'tsconfig.json': '{ "references": [{ "path": "./app.json" }] }', 'app.json': experimental }],
+])('decorators run as the project’s settings say: %s', { timeout: 60_000 }, async (name, classes, files) => {
+  mkdirSync(join(folder, name));
+  symlinkSync(resolve('node_modules'), join(folder, name, 'node_modules'), 'junction');
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, name, file), text);
+  const code = `let state = 'Other';\n${classes}\nexport const order = { initial: state, states: { [state]: {} } };`;
+  const { stdout, stderr } = await figure(`${name}/order.ts`, code, '--format', 'mermaid');
+  expect([stderr, stdout]).toEqual(['', expect.stringContaining('"Wanted"')]);
 });
 
 test('a name stays text in a page', async () => {
