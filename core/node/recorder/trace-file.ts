@@ -6,6 +6,7 @@ import { writeTrace } from '../../trace/ndjson.ts';
 import type { Line } from '../../trace/recording/line.ts';
 import { Merger } from '../../trace/recording/merger.ts';
 import { hostNowMs } from './host-clock.ts';
+import { HostSleeps } from './host-sleeps.ts';
 import type { DeclaredMachine, LineOutput } from './line-writer.ts';
 import { processLine } from './process-line.ts';
 import { threadRecorder } from './recorder.ts';
@@ -39,6 +40,7 @@ export function openTrace(name: string | URL): TraceFile {
 export class TraceFile implements LineOutput {
   readonly #file: ReplacedFile;
   readonly #merger = new Merger();
+  readonly #sleeps = new HostSleeps();
   /** The traces of several clients are aligned by the time of day. */
   readonly #wallOffsetMs = Date.now() - hostNowMs();
   #users = 0;
@@ -88,7 +90,8 @@ export class TraceFile implements LineOutput {
 
   write(line: Line, owner: DeclaredMachine | undefined): void {
     if (owner && owner.trace !== this) return;
-    this.#merger.add('own', line);
+    this.#sleeps.notice(line.at);
+    this.#merger.add('own', this.#sleeps.line(line));
     this.#lastAt = line.at;
     if (line.kind === 'exit') return this.#file.replaceNow(this.#text());
     if (line.kind === 'step') {
@@ -117,7 +120,7 @@ export class TraceFile implements LineOutput {
   }
 
   #text(): string {
-    const { header, records } = this.#merger.trace(this.#lastAt ?? hostNowMs(), { everyLock: true });
+    const { header, records } = this.#merger.trace(this.#sleeps.time(this.#lastAt ?? hostNowMs()), { everyLock: true });
     const startedAt = new Date(header.recording!.zeroMs + this.#wallOffsetMs).toISOString();
     return writeTrace({ header: { ...header, startedAt }, records });
   }

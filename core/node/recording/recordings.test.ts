@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import os from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Trace } from '../../trace/record.ts';
@@ -59,6 +60,25 @@ test('shows a gap for a damaged line, for a torn one and for a missing file, but
   append(4, opening('isolated'));
   expect(told(recordings.trace()).filter((word) => word !== 'dropped')).toEqual(['open', 'halfOpen', 'isolated']);
   expect(told(recordings.trace()).filter((word) => word === 'dropped')).toHaveLength(3);
+});
+
+test.runIf(process.platform === 'linux').each([
+  ['shows a freeze while the computer slept', 3600, [1]],
+  ['shows no freeze if only the time of day was set', 0, []],
+])('%s', async (_what, sleptSeconds, hours) => {
+  const { recordings, append, opening } = await setUp();
+  append(0, opening() + step('closed'));
+  recordings.trace();
+  const [now, uptime] = [Date.now, os.uptime];
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(Date, 'now').mockImplementation(() => now() + 3_600_000);
+  vi.spyOn(os, 'uptime').mockImplementation(() => uptime() + sleptSeconds);
+  append(0, step('open'));
+  const pauses = recordings
+    .trace()
+    .records.flatMap((record) => (record.kind === 'fault' && record.change === 'begins' ? record.fault : []))
+    .filter(({ type }) => type === 'pause');
+  expect(pauses.map(({ fromMs, toMs }) => Math.round((toMs! - fromMs) / 3_600_000)).filter(Boolean)).toEqual(hours);
 });
 
 test('shows a gap for a process of which no line has reached the disk, also after its end', async () => {

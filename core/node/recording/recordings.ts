@@ -7,6 +7,7 @@ import type { Line } from '../../trace/recording/line.ts';
 import { Merger, type TraceQuery } from '../../trace/recording/merger.ts';
 import type { Observation } from '../../trace/recording/observation.ts';
 import { every, hostNowMs } from '../recorder/host-clock.ts';
+import { HostSleeps } from '../recorder/host-sleeps.ts';
 import { processState } from './process-state.ts';
 import { RecordingTail } from './recording-tail.ts';
 
@@ -41,6 +42,7 @@ const mostEndedBytes = 16 << 20;
 
 export function followRecordings(folder: string): Recordings {
   const merger = new Merger();
+  const sleeps = new HostSleeps();
   const tails = new Map<string, RecordingTail>();
   /** The size of each recording that has been read to its end, oldest first. */
   const ended = new Map<string, number>();
@@ -57,12 +59,15 @@ export function followRecordings(folder: string): Recordings {
     let atMs = -Infinity;
     const news = tail.read(numbers).map((line) => {
       atMs = Math.max(atMs, line.at);
-      return { atMs, tell: () => addOrSkip(merger, id, line) };
+      return { atMs, tell: () => addOrSkip(merger, id, sleeps.line(line)) };
     });
-    const period = { fromMs: polledMs, toMs: nowMs };
+    const period = { fromMs: sleeps.time(polledMs), toMs: sleeps.time(nowMs) };
     if (isBehind) news.push({ atMs, tell: () => merger.refused(id, Number.parseInt(id), period) });
     if (state !== 'gone' && !tail.hasExited)
-      return [...news, { atMs, tell: () => merger.alive(id, nowMs, { isStopped: state === 'stopped', isBehind }) }];
+      return [
+        ...news,
+        { atMs, tell: () => merger.alive(id, period.toMs, { isStopped: state === 'stopped', isBehind }) },
+      ];
     tails.delete(id);
     ended.set(id, sum(tail.sizes.values()));
     return [...news, { atMs, tell: () => merger.gone(id) }];
@@ -72,13 +77,17 @@ export function followRecordings(folder: string): Recordings {
   function poll(): number {
     if (isClosed) return polledMs;
     const nowMs = hostNowMs();
-    merger.awake(nowMs);
+    sleeps.notice(nowMs);
+    merger.awake(sleeps.time(nowMs));
     const recordings = recordingsIn(folder);
     // A process whose files have been deleted may still be writing, but nothing more can be learned about it.
     for (const id of tails.keys()) if (!recordings.has(id)) recordings.set(id, { ...noFiles(), isBehind: true });
     const news = [
       ...[...recordings].flatMap(([id, files]) => (ended.has(id) ? [] : newsOf(id, files, nowMs))),
-      ...observations.map((observation) => ({ atMs: observation.at, tell: () => merger.observe(observation) })),
+      ...observations.map((observation) => ({
+        atMs: observation.at,
+        tell: () => merger.observe(sleeps.observation(observation)),
+      })),
     ];
     observations = [];
     for (const { tell } of news.sort((a, b) => (a.atMs === b.atMs ? 0 : a.atMs - b.atMs))) tell();
@@ -93,7 +102,7 @@ export function followRecordings(folder: string): Recordings {
       if (!isClosed) observations.push(observation);
     },
     trace(query) {
-      const { header, records } = merger.trace(poll(), query);
+      const { header, records } = merger.trace(sleeps.time(poll()), query);
       const startedAt = new Date(header.recording!.zeroMs + wallOffsetMs).toISOString();
       return { header: { ...header, startedAt }, records };
     },
