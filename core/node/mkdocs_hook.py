@@ -27,6 +27,7 @@ from mkdocs.exceptions import PluginError
 PROGRAM = Path(__file__).parents[2] / "dist/core/node/chunks/mkdocs-process.js"
 # This also matches a fence whose name is misspelt, so that the build stops.
 MAYBE_FENCE = re.compile(r"(```|~~~).*(zo|trop)", re.IGNORECASE)
+MAYBE_FIGURE = re.compile(rf"{MAYBE_FENCE.pattern}|zootrope|<\w+-figure", re.IGNORECASE)
 PLACEHOLDER = re.compile(r"zootrope[0-9a-f]{32}")
 UNINDEXED = re.compile(r'<(svg|p|summary)\b[^>]* data-search-exclude="" data-pagefind-ignore[^>]*>.*?</\1>', re.DOTALL)
 
@@ -40,6 +41,7 @@ class Session:
     node = None
     server = None
     watched = set()
+    unchecked = []
 
 
 def on_startup(command, dirty=False, **_):
@@ -50,11 +52,14 @@ def on_startup(command, dirty=False, **_):
 def on_config(config, **_):
     # While `mkdocs serve` shows pages as they are written, a page says what is wrong with it, and nothing stops.
     options = {"strict": not Session.is_serving, "runModules": config["extra"].get("zootrope_run_modules") is True}
+    if Session.is_serving:
+        options["seeds"] = 1
     # Last, because it looks for the snippets extension.
     config["markdown_extensions"].append(Figures(options))
 
 
 def on_pre_build(config, **_):
+    Session.unchecked.clear()
     for plugin in config["plugins"].values():
         index = getattr(plugin, "search_index", None)
         if hasattr(index, "add_entry_from_context"):
@@ -73,6 +78,15 @@ def on_nav(nav, config, files, **_):
 
 def on_pre_page(page, **_):
     Session.page_file = page.file.abs_src_path or page.file.src_uri
+
+
+def on_page_content(_content, **_):
+    check_pages()
+
+
+def on_post_build(**_):
+    """A plugin may have converted some Markdown after the last page, such as a blog's excerpts."""
+    check_pages()
 
 
 def on_serve(server, **_):
@@ -102,7 +116,7 @@ def uses_other_files(page_file, md):
     lines = read_lines(page_file)
     included = md.preprocessors["snippet"].run(list(lines)) if "snippet" in md.preprocessors else lines
     text = "\n".join(included)
-    return MAYBE_FENCE.search(text) and (included != lines or re.search(r"\b(machine|design)\s*:", text, re.IGNORECASE))
+    return MAYBE_FIGURE.search(text) and (included != lines or re.search(r"\b(machine|design)\s*:|\.zootrope\.svg", text, re.IGNORECASE))
 
 
 def watch(file):
@@ -124,6 +138,22 @@ def ask_node(request):
     if not reply:
         raise PluginError(f"zootrope: Node.js ended with status {Session.node.wait()} before it had drawn a figure")
     return json.loads(reply)
+
+
+def ask_checked(request):
+    """Stops the build if a figure fails its check."""
+    reply = ask_node(request)
+    for file in reply["files"]:
+        watch(file)
+    if "error" in reply:
+        raise PluginError(reply["error"])
+    return reply
+
+
+def check_pages():
+    """Checks all that `zootrope check` does, including elements, written verdicts and pictures."""
+    while Session.unchecked:
+        ask_checked(Session.unchecked.pop(0))
 
 
 def read_lines(file):
@@ -169,12 +199,18 @@ class Line(str):
 
 def origin_of(lines, index):
     """Returns the file and the line number. A downloaded line has none, so it gets that of an earlier line."""
-    line = next((line for line in lines[index::-1] if isinstance(line, Line)), None)
+    line = next((line for line in (lines[at] for at in range(index, -1, -1)) if isinstance(line, Line)), None)
     return (line.source.file, line.source.line_number(line.index_in_source)) if line is not None else (Session.page_file, 1)
 
 
 def shown_path(file):
     return str(Path(file).relative_to(Path.cwd())) if Path.cwd() in Path(file).parents else file
+
+
+def traced(lines):
+    origins = [origin_of(lines, index) for index in range(len(lines))]
+    shown = {file: shown_path(file) for file in {file for file, _ in origins}}
+    return [{"file": shown[file], "line": number, "text": line.replace("\r", "")} for line, (file, number) in zip(lines, origins)]
 
 
 class Figures(Extension):
@@ -226,12 +262,9 @@ class Fence:
     def draw(self):
         """Returns the figure's HTML, or None if the fence is only misnamed. Stops the build if the fence fails its check."""
         origins = [f"{shown_path(file)}:{line}" for file, line in self.origins]
-        reply = ask_node({"fence": self.found, "file": self.origins[0][0], "origins": origins, "options": self.options})
-        for file in {*reply["files"], *(file for file, _ in self.origins)}:
+        for file, _ in self.origins:
             watch(file)
-        if "error" in reply:
-            raise PluginError(reply["error"])
-        return reply.get("html")
+        return ask_checked({"fence": self.found, "file": self.origins[0][0], "origins": origins, "options": self.options}).get("html")
 
     def as_code(self, indent):
         """Returns the fence's own lines, for a code sample that it turns out to be a part of."""
@@ -252,6 +285,8 @@ class TakeFences(Preprocessor):
     def run(self, lines):
         # A carriage return would be a line break to the scanner.
         page = "\n".join(line.replace("\r", "") for line in lines)
+        if MAYBE_FIGURE.search(page):
+            Session.unchecked.append({"file": Session.page_file, "lines": traced(lines), "options": self.options})
         if not MAYBE_FENCE.search(page):
             return lines
         replaced = {}

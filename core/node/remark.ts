@@ -1,8 +1,10 @@
+import { decodeText } from '../text/decode.ts';
 import { astroCacheKey } from './docs/astro/cache-key.ts';
 import { guardedInAstro } from './docs/astro/in-astro.ts';
 import { figureBlock, type BlockNode, type FigureBlock } from './docs/code-block.ts';
 import { importedPages, importNode, loaderModule } from './docs/docusaurus/imports.ts';
 import type { FenceOptions } from './docs/fence-figure.ts';
+import { mayHaveFigure } from './docs/page-figures.ts';
 import { pictureAfter } from './docs/picture-node.ts';
 
 export type { FenceOptions };
@@ -24,19 +26,23 @@ interface Node extends BlockNode {
  * ```
  */
 export default function zootrope(options?: FenceOptions) {
-  return (tree: object, { path = 'page', data = {} }: { path?: string | undefined; data?: object }): void => {
+  return (tree: object, file: { path?: string | undefined; data?: object; value?: unknown }): void => {
+    const { path = 'page', data = {}, value } = file;
+    const source = value instanceof Uint8Array ? decodeText(value) : typeof value === 'string' ? value : '';
     // Docusaurus names its compiler.
-    if ('compilerName' in data) return importFigures(tree as Node, path, options);
-    guardedInAstro(path, options, (applied, draw) => {
-      for (const [node, figure] of figuresIn(tree as Node, path, applied))
+    if ('compilerName' in data) return importFigures(tree as Node, path, source, options);
+    guardedInAstro(path, options, ({ draw, check }) => {
+      for (const [node, figure] of figuresIn(tree as Node, path, options))
         replace(node, { type: 'zootrope', data: draw(figure) });
+      check(source);
     });
   };
 }
 
 Object.assign(zootrope, { toJSON: () => astroCacheKey() });
 
-function importFigures(tree: Node, page: string, options: FenceOptions | undefined): void {
+function importFigures(tree: Node, page: string, source: string, options: FenceOptions | undefined): void {
+  if (mayHaveFigure(source)) tree.children!.push(importNode(loaderModule({ options }, page)));
   const statements = tree.children!.flatMap(({ type, value = '' }) => (type === 'mdxjsEsm' ? value : []));
   for (const name of importedPages(statements.join('\n')))
     tree.children!.push(importNode(loaderModule({ importedBy: page, options }, name)));

@@ -10,6 +10,9 @@ export type { FenceOptions };
 /** The part of a visitor’s context that is used here. */
 interface Context {
   fileURL?: URL | undefined;
+  source?: string;
+  /** The same object for all the nodes of a page. */
+  data?: object;
   parent?(node: never): object | undefined;
   indexOf?(node: never): number | undefined;
   removeNode?(node: never): void;
@@ -34,10 +37,13 @@ interface FigureNode {
  * ```
  */
 export default function zootrope(options?: FenceOptions) {
+  const checkedPages = new WeakSet<object>();
   function visit(node: object, context: Context): FigureNode | undefined {
     const page = context.fileURL ? fileURLToPath(context.fileURL) : 'page';
-    return guardedInAstro(page, options, (applied, draw) => {
-      const figure = figureBlock(node as BlockNode, page, applied);
+    return guardedInAstro(page, options, ({ draw, check }) => {
+      const figure = figureBlock(node as BlockNode, page, options);
+      if (!checkedPages.has(context.data ?? context)) check(context.source ?? '');
+      checkedPages.add(context.data ?? context);
       if (!figure) return undefined;
       removePicture(node, context);
       return { type: 'blockquote', children: [], data: draw(figure) };
@@ -47,6 +53,7 @@ export default function zootrope(options?: FenceOptions) {
     name: 'zootrope',
     options: { position: true },
     code: visit,
+    html: visit,
     mdxJsxFlowElement: visit,
     mdxJsxTextElement: visit,
     mdxFlowExpression: visit,

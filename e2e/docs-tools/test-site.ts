@@ -46,6 +46,20 @@ export interface Site {
   open: (path: string, options?: BrowserContextOptions) => Promise<Page>;
 }
 
+/** What only the check of a whole page finds. Each fails on its last line. */
+const pageFailures = [
+  {
+    name: 'a false element',
+    markdown: '<zootrope-figure lesson="two-holders">expect no harm</zootrope-figure>',
+    message: '✗ expect no harm',
+  },
+  {
+    name: 'a false written verdict',
+    markdown: '```zootrope\nlesson: two-holders\n```\n\n> True. Ana is refused.',
+    message: '✗ “Ana is refused.”',
+  },
+];
+
 /** Adds the shared tests to a file or a `describe`. @returns the site for further tests, ready once they run. */
 export function testSite({ folder, build, output, placements, sample }: SiteOptions): Site {
   const found = findHeadlessChromium();
@@ -88,6 +102,14 @@ export function testSite({ folder, build, output, placements, sample }: SiteOpti
     const built = await project!.withFiles({ [file]: text }, () => project!.run(build));
     expect(built.status, built.output).toBeGreaterThan(0);
     expect(built.output).toMatch(placement.message ?? `${basename(file)}:${line}:`);
+  });
+
+  test.for(sampleOf(pageFailures, Math.min(sample, 1)))('$name stops the build', async ({ markdown, message }) => {
+    const { file } = falsified(join(folder, 'fixtures'), placements[0]!);
+    const page = `${project!.read(file).trimEnd()}\n\n${markdown}\n`;
+    const built = await project!.withFiles({ [file]: page }, () => project!.run(build));
+    expect(built.status, built.output).toBeGreaterThan(0);
+    expect(built.output).toContain(`${basename(file)}:${page.trimEnd().split('\n').length}: ${message}`);
   });
 
   return {

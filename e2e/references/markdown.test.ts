@@ -62,9 +62,9 @@ test('a claim that is not true stops the build, with the line of the file', () =
   const problem = `${path}:10: ✗ expect no late write: Ana writes the report over Bo’s, at 22 s.`;
   expect(() => md.render(page, { path })).toThrow(problem);
   vi.stubEnv('NODE_ENV', 'development');
-  vi.stubEnv('CI', 'true');
-  expect(() => md.render(page, { path })).toThrow(problem);
   vi.stubEnv('CI', '');
+  expect(() => md.render(page, { path })).toThrow(problem);
+  vi.stubEnv('ELEVENTY_RUN_MODE', 'serve');
   const html = md.render(page, { path });
   expect(html).toContain(`<pre role="alert" style="white-space:pre-wrap;text-align:start">${problem}</pre>`);
   expect(html).toContain('<svg ');

@@ -7,7 +7,6 @@ import type { Model } from '../../../lessons/kit/model.ts';
 import { isLesson, type Lesson } from '../../../lessons/kit/lesson.ts';
 import { whatHappened } from '../../../lessons/kit/outcome/outcome.ts';
 import { type Choices, draw, play, verdicts } from '../../../lessons/kit/run.ts';
-import type { Trace } from '../../trace/record.ts';
 import { type Catalog, findModel } from './catalog.ts';
 import { type FenceSpec, harmExpectation, misspeltSetting, SettingError, withSetting } from './figure-spec.ts';
 import { lessonCoverage } from './lesson-coverage.ts';
@@ -26,8 +25,6 @@ export interface NamedLesson extends Omit<Coverage, 'undecided'> {
   isHarmed: boolean;
   /** `says`, and how an earlier edition would describe the same run. */
   descriptions: string[];
-  /** The outcomes of the lesson's variants that do harm if this run does none, and vice versa. Runs all variants. */
-  opposites: () => string[];
   /** The figure's own `expect` lines, or else the lesson's claims. */
   expected: readonly LineResult[];
   verdict: Verdict;
@@ -75,19 +72,11 @@ export function playLesson(catalog: Catalog, spec: FenceSpec): NamedLesson {
       : verdicts(choices.variant, trace).map(({ statement, verdict }) =>
           claimResult(rename(statement).replace(/\.$/, ''), verdict === 'holds'),
         );
-  const editions = wordingsOf(model);
-  const outcomesOf = (run: Trace) => editions.map((edition) => rename(whatHappened(edition, run)));
-  const outcomes = outcomesOf(trace);
-  const opposites = (): string[] =>
-    model.variants.flatMap(({ id }) => {
-      const others = outcomesOf(play(model, withShownPresses(catalog, model, choose(model, { variant: id }))));
-      return others.flatMap((other, at) => (other.isHarmed === outcomes[at]!.isHarmed ? [] : other.says));
-    });
-  const descriptions = outcomes.map((outcome) => outcome.says);
+  const descriptions = wordingsOf(model).map((edition) => rename(whatHappened(edition, trace)).says);
   const run = lessonRun(catalog, model, choices, trace, rename);
   const broken = expected.find((claim) => claim.verdict.status === 'broken');
   const verdict = broken?.verdict ?? holdsUnless(untested, says, remarks);
-  return { run, says, isHarmed, descriptions, opposites, expected, untested, caveats, verdict };
+  return { run, says, isHarmed, descriptions, expected, untested, caveats, verdict };
 }
 
 /** Each way in which a release may have described the model's runs. Up to 0.7.0, no heading spoke of undone work. */

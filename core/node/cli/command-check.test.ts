@@ -22,7 +22,8 @@ const holds = 'ana takes /lock. expect ana holds the lock';
 saved('docs/[slug].md', fence('ana takes /lock'));
 saved('docs/a/b.mdx', `{/*\n${fence('nonsense')}*/}\n<zootrope-figure lesson="lease" beat={1} />`);
 saved('docs/c/d.html', `\uFEFF<zootrope-figure\r\n><pre>\r\n${untrue}</pre></zootrope-figure>`);
-for (const name of ['requirements.txt', 'node_modules/a/b.md', '.cache/a.md']) saved(`docs/${name}`, fence('nonsense'));
+saved('docs/requirements.txt', 'nonsense');
+for (const name of ['node_modules/a/b.md', '.cache/a.md']) saved(`docs/${name}`, fence('nonsense'));
 saved('empty/requirements.txt', 'mkdocs');
 for (const [target, link] of [
   ['..', 'a/up'],
@@ -119,7 +120,7 @@ test('a fence that names a lesson gets its verdict, which goes out of date with 
   writeFileSync(page, written.replace('two-holders', '$&\nknobs: silenceMs=25000'));
   expect(await check(page)).toMatchObject({ exit: 1, stdout: expect.stringContaining(':6: ✗ “22 s” in this verdict') });
   writeFileSync(page, written.replace('two-holders', '$&/corrected'));
-  expect(await check(page)).toMatchObject({ exit: 1, stdout: expect.stringContaining('out of date') });
+  expect(await check(page)).toMatchObject({ exit: 1, stdout: expect.stringContaining('isn’t what Zootrope says') });
 });
 
 test('a lesson’s claim doesn’t get the evidence of another claim', async () => {
@@ -128,20 +129,22 @@ test('a lesson’s claim doesn’t get the evidence of another claim', async () 
   expect(stdout).toContain('✓ A customer gets two bills\n');
 });
 
-test('a written verdict that blames the wrong participant is out of date', async () => {
-  const text = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
-  const checkWith = (verdict: string) => check(saved('names.md', `${fence(text)}\n> True. ${verdict}\n`));
-  expect(await checkWith('Bo writes the report over Ana’s, at 22 s.')).toMatchObject({
-    exit: 1,
-    stdout: expect.stringContaining('out of date'),
-  });
-  expect(await checkWith('Ana writes her report over Bo’s, at 22 s.')).toMatchObject({ exit: 0 });
+test('--write moves the author’s lines out of a verdict’s paragraph, and replaces a wrapped verdict whole', async () => {
+  const lesson = fence('lesson: two-holders');
+  const page = saved('own.md', `${lesson}\n> True. Ana writes over\n> Bo, at 12 s.\n> We saw this in March.\n`);
+  await check(page, '--write');
+  expect(readFileSync(page, 'utf8')).toBe(
+    `${lesson}\n> True. Ana writes over Bo, at 22 s.\n>\n> We saw this in March.\n`,
+  );
+  expect(await check(page)).toMatchObject({ exit: 0, stderr: '' });
 });
 
 test.each([
-  ['At 22&nbsp;s, Ana [overwrites](https://docs.example/?page=3) Bo.', 0, undefined],
+  ['Ana [writes over](https://docs.example/?page=3) **Bo**, at 22&nbsp;s.', 0, undefined],
+  ['Ana writes over Bo, at 22.4 s.', 0, undefined],
   ['Ana writes over Bo, at 12 s.', 1, 5],
-])('the reworded verdict “%s” exits with %i', async (verdict, exit, outdated) => {
+  ['Ana overwrites Bo, at 22 s.', 1, 5],
+])('the edited verdict “%s” exits with %i', async (verdict, exit, outdated) => {
   const page = saved('numbers.md', `${fence('lesson: two-holders')}\n> True. ${verdict}\n`);
   const result = await check(page, '--json');
   const [text] = (JSON.parse(result.stdout) as { texts: [Record<string, unknown>] }).texts;
@@ -160,10 +163,12 @@ test('a released beat that now plays another run opens in an element and in a fe
 
 test.each([
   [holds, 'True. In other words, at 23 s.', 1],
-  [holds, 'Only by luck. It was close.', 0],
-  [holds, '[True. In other words.](https://docs.example/write.html#text=a)', 0],
-  ['lesson: two-holders', 'True. In other words.', 0],
-  ['ana takes /lock', '[In other words.](https://docs.example/write.html#text=ana+takes+%2Flock)', 0],
+  [holds, 'Only by luck.', 0],
+  [holds, '[True.](https://docs.example/write.html#text=a)', 0],
+  ['lesson: two-holders', 'True. In other words.', 1],
+  ['lesson: orphan-lock', 'True. The lock is free, but Cleo never gets it.', 0],
+  ['lesson: two-holders', 'True. The lock is free, but Cleo never gets it.', 1],
+  ['ana takes /lock', '[In other words.](https://docs.example/write.html#text=ana+takes+%2Flock)', 1],
   ['ana takes /lock', '[Of another run.](https://docs.example/write.html#text=bo+takes+%2Flock)', 1],
   [holds, 'Not true. Ana never has the lock.', 1],
   [holds, 'Not tested. The run is cut short.', 1],

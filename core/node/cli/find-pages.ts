@@ -2,11 +2,21 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { dirname, extname, join, sep } from 'node:path';
 import { resemblesDesign } from '../../embedding/fence/design-spec.ts';
 import { decodeText } from '../../text/decode.ts';
-import { withFileErrors } from '../wire/file-lines.ts';
+import { hasPageExtension } from '../docs/markdown.ts';
+import { hasFigures } from '../docs/page-figures.ts';
+import { largestPageMb } from '../docs/text-file.ts';
+import { fileBytes, withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { isPattern, pathsMatching } from './patterns.ts';
 
-export const hasPageExtension = (file: string): boolean => /\.(md|mdx|markdown|html?)$/i.test(file);
+/** Whether a file is a page by its extension, or has a fence or an element whatever its kind. */
+export function isPage(path: string): boolean {
+  if (hasPageExtension(path)) return true;
+  if (!isFile(path) || statSync(path).size > largestPageMb * 2 ** 20) return false;
+  const bytes = fileBytes(path, largestPageMb);
+  const isBinary = decodeText(bytes.subarray(0, 1024)).includes('\0');
+  return !isBinary && hasFigures(path, decodeText(bytes));
+}
 
 export function isFolderOrPattern(operand: string): boolean {
   return isFolder(operand) || isPattern(operand);
@@ -37,7 +47,7 @@ function pagesBelow(folder: string, seen: Set<string>): string[] {
     .sort()
     .map((name) => join(folder, name))
     .filter((path) => !leadsUp(path))
-    .flatMap((path) => (isFolder(path) ? pagesBelow(path, seen) : hasPageExtension(path) && isFile(path) ? path : []));
+    .flatMap((path) => (isFolder(path) ? pagesBelow(path, seen) : isFile(path) && isPage(path) ? path : []));
 }
 
 /** Most .txt files aren't sentences, nor most scripts designs, so a pattern has to ask for them. */
@@ -48,11 +58,11 @@ function pagesMatching(pattern: string): string[] {
   const isAsked = (path: string): boolean => asked.includes(extname(path).slice(1).toLowerCase());
   // A pattern such as `*.{md,js}` also matches a site's configuration.
   const isFigure = (path: string): boolean => /txt$/i.test(path) || resemblesDesign(decodeText(readFileSync(path)));
-  const isPage = (path: string): boolean => hasPageExtension(path) || (isAsked(path) && isFigure(path));
+  const isWanted = (path: string): boolean => isPage(path) || (isAsked(path) && isFigure(path));
   const seen = new Set<string>();
   return pathsMatching(pattern)
     .filter((path) => !leadsUp(path))
-    .flatMap((path) => (isFolder(path) ? pagesBelow(path, seen) : isPage(path) ? path : []));
+    .flatMap((path) => (isFolder(path) ? pagesBelow(path, seen) : isWanted(path) ? path : []));
 }
 
 /** A link to a folder above itself would pull in pages that nobody asked for. */

@@ -1,6 +1,6 @@
 /** Checks the pictures under a page's fences, or draws them. */
-import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, extname, join, posix, resolve } from 'node:path';
+import { mkdirSync, realpathSync } from 'node:fs';
+import { basename, dirname, extname, join, posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../text/usage-error.ts';
 import type { Fence } from '../docs/fences.ts';
@@ -15,7 +15,8 @@ import {
 } from '../docs/picture-line.ts';
 import { isInProject } from '../own-machine/project-file.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
-import { fencePicture, type FencePicture, type PictureStamp, stampIn } from './fence-picture.ts';
+import { pictureFailure, pictureFile, type PictureStamp, savedAt } from '../docs/picture-stamp.ts';
+import { fencePicture, type FencePicture } from './fence-picture.ts';
 import { assertUnchanged, updateFile } from './update-file.ts';
 
 export interface PicturePage {
@@ -57,13 +58,11 @@ async function checkPicture(
     return stray && { line: stray.at + 1, is: 'warning', says };
   }
   const remark = (is: PictureRemark['is'], says: string) => ({ line: line.at + 1, is, says: `${line.path} ${says}` });
-  const saved = savedAt(fileOf(page, line.path));
-  if (!saved) return remark('stale', 'is missing; --draw writes it');
-  if (!saved.stamp) return undefined;
-  const { svg, stamp } = await fencePicture(fence, page.file, page.runModules);
-  if (saved.stamp.source !== stamp.source) return remark('stale', 'is out of date; --draw updates it');
-  if (saved.stamp.result !== stamp.result) return remark('stale', 'shows a run with another result; --draw updates it');
-  if (isSame(saved.svg, svg)) return undefined;
+  const saved = savedAt(pictureFile(page.file, line.path));
+  const picture = saved?.stamp && (await fencePicture(fence, page.file, page.runModules));
+  const failure = pictureFailure(saved, () => picture!.stamp);
+  if (failure) return remark('stale', failure);
+  if (!picture || isSame(saved.svg, picture.svg)) return undefined;
   return remark('warning', 'shows this fence, but differs from what Zootrope draws now; --draw updates it.');
 }
 
@@ -79,7 +78,7 @@ export async function drawPictures(page: PicturePage, taken: TakenFiles) {
     const picture = passed[at] ? await fencePicture(fence, file, runModules) : undefined;
     pictures.push(picture);
     // A current picture stays with its fence, even if a copy of the link comes first.
-    const path = links[at] && fileOf(page, links[at].path);
+    const path = links[at] && pictureFile(page.file, links[at].path);
     if (picture && path && isDeepStrictEqual(savedAt(path)?.stamp, picture.stamp)) taken.set(path, picture.stamp);
   }
   assertUnchanged(file, page.bytes);
@@ -96,14 +95,14 @@ function drawPicture(
 ): { edit?: LineEdit | undefined; remark?: PictureRemark | undefined } {
   const { svg, stamp } = picture;
   const line = link ? link.at + 1 : fence.line - 1;
-  const old = link && savedAt(fileOf(page, link.path));
+  const old = link && savedAt(pictureFile(page.file, link.path));
   if (old && !old.stamp)
     return { remark: { line, is: 'warning', says: `${link.path} wasn’t drawn by --draw, so it is left alone.` } };
-  const keeps = link && isDeepStrictEqual(taken.get(fileOf(page, link.path)) ?? stamp, stamp);
+  const keeps = link && isDeepStrictEqual(taken.get(pictureFile(page.file, link.path)) ?? stamp, stamp);
   const path = keeps ? link.path : freePath(page, posix.dirname(link?.path ?? '.'), svg, taken);
   const url = keeps ? link.url : path.replace(/[\s()<>%]/g, (sign) => `%${Buffer.from(sign).toString('hex')}`);
   const alt = link && !(old && link.alt === altOf(old.svg)) ? link.alt : altOf(svg);
-  const file = fileOf(page, path);
+  const file = pictureFile(page.file, path);
   taken.set(file, stamp);
   const isCurrent = isSame(savedAt(file)?.svg ?? '', svg);
   if (!isCurrent) save(page, path, svg);
@@ -118,23 +117,11 @@ function freePath(page: PicturePage, folder: string, svg: string, taken: TakenFi
   for (let number = 1; ; number++) {
     const name = `${stem}-${number}${pictureSuffix}`;
     const path = `${folder}/${name}`;
-    const file = fileOf(page, path);
+    const file = pictureFile(page.file, path);
     if (taken.has(file) || page.lines.some((line) => line.includes(name))) continue;
     // An interrupted command may have left this very picture.
     if (isSame(savedAt(file)?.svg ?? svg, svg)) return path;
   }
-}
-
-/** A page may be a symbolic link, such as `docs/index.md` to the README. Its pictures are beside the page itself. */
-function fileOf({ file }: PicturePage, path: string): string {
-  return resolve(dirname(realpathSync(file)), path);
-}
-
-/** @returns undefined if nothing has that name. */
-function savedAt(file: string): { svg: string; stamp: PictureStamp | undefined } | undefined {
-  if (!withFileErrors(file, () => lstatSync(file, { throwIfNoEntry: false }))) return undefined;
-  const svg = existsSync(file) && statSync(file).isFile() ? withFileErrors(file, () => readFileSync(file, 'utf8')) : '';
-  return { svg, stamp: stampIn(svg) };
 }
 
 /** Git may change line endings. */
@@ -143,7 +130,7 @@ function isSame(saved: string, svg: string): boolean {
 }
 
 function save(page: PicturePage, path: string, svg: string): void {
-  const file = fileOf(page, path);
+  const file = pictureFile(page.file, path);
   if (!isInProject(realpathSync(page.file), file))
     throw new UsageError(`${page.file}: ${path} is outside the project; keep its pictures inside it`);
   withFileErrors(join(dirname(page.file), path), () => mkdirSync(dirname(file), { recursive: true }), 'write');

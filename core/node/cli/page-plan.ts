@@ -1,9 +1,8 @@
 /** What `check` has to look at for some pages: their own figures, and those of the files that they include. */
 import { realpathSync } from 'node:fs';
 import { UsageError } from '../../text/usage-error.ts';
-import { codeComponents, type CodeComponent } from '../docs/code-components.ts';
-import { scanPage, type PageElement } from '../docs/elements.ts';
-import { fenceFlaw, fenceKind, scanFences, type Fence, type FenceFlaw, type FlawedFence } from '../docs/fences.ts';
+import type { PageElement } from '../docs/elements.ts';
+import type { Fence, FenceFlaw, FlawedFence } from '../docs/fences.ts';
 import { importedPages, mayImportPage } from '../docs/includes/imported-pages.ts';
 import { hasSnippet, snippetPaths, snippetSettings, withSnippets } from '../docs/includes/mkdocs-snippets.ts';
 import {
@@ -18,15 +17,14 @@ import {
   type SourceLine,
 } from '../docs/includes/source-lines.ts';
 import { hasCodeImport, hasVitePressInclude, withVitePressIncludes } from '../docs/includes/vitepress-includes.ts';
-import { syntaxOf } from '../docs/markdown.ts';
-import { hasPageExtension } from './find-pages.ts';
-
-/** A figure that is no fence of a page as written, such as an included text, so no verdict or picture goes under it. */
-export type AssembledFigure = Origin &
-  (PageElement | (Pick<Fence, 'text' | 'isDesign'> & { origins: readonly string[] }));
-
-/** At the opening line of a fence, or at an include. */
-export type PlacedFlaw = Origin & { flaw: FenceFlaw };
+import { hasPageExtension, isMarkdown, syntaxOf } from '../docs/markdown.ts';
+import {
+  type AssembledFigure,
+  componentsIn,
+  figuresIn,
+  type PageFigures,
+  type PlacedFlaw,
+} from '../docs/page-figures.ts';
 
 export interface PagePlan {
   file: string;
@@ -36,27 +34,10 @@ export interface PagePlan {
   flaws: PlacedFlaw[];
 }
 
-interface PageFigures {
-  /** In the order of the page. */
-  figures: (Fence | PageElement)[];
-  flawed: FlawedFence[];
-}
-
-function figuresIn(file: string, page: string): PageFigures {
-  const syntax = syntaxOf(file);
-  const { elements, comments } = scanPage(page, syntax);
-  if (syntax === 'html') return { figures: elements, flawed: [] };
-  const { fences, flawed } = scanFences(page, syntax);
-  const isShown = ({ line }: Fence): boolean => !comments.some(([from, to]) => from < line && line < to);
-  const figures = [...fences.filter(isShown), ...elements].sort((a, b) => a.line - b.line);
-  return { figures, flawed: flawed.filter(isShown) };
-}
-
 /** Not its line, which `--write` changes. */
 const keyOf = (figure: Fence | PageElement): string =>
   'attributes' in figure ? JSON.stringify([[...figure.attributes], figure.content]) : figure.text;
 
-const isMarkdown = (file: string): boolean => hasPageExtension(file) && syntaxOf(file) !== 'html';
 const hasInclude = (text: string): boolean => hasVitePressInclude(text) || hasSnippet(text);
 
 /** @returns the figures that are checked as they stand in the plan's file. */
@@ -73,13 +54,6 @@ export function planPages(files: readonly string[]): PagePlan[] {
   for (const file of files) planner.addPage(file);
   return planner.finish();
 }
-
-const computedText: FenceFlaw = {
-  code: 'computed',
-  says: 'This component is not checked, because its text is only known when the page runs.',
-  advice: 'Write it as a fence.',
-  hidesFigure: true,
-};
 
 /** A pipe has no path. */
 const identityOf = (file: string): string => (isFile(file) ? realpathSync(file) : file);
@@ -101,7 +75,7 @@ class Planner {
 
   finish(): PagePlan[] {
     // An imported page joins the set while it is being read.
-    for (const plan of this.#pages) if (isMarkdown(plan.file) && isFile(plan.file)) this.#follow(plan);
+    for (const plan of this.#pages) if (syntaxOf(plan.file) !== 'html' && isFile(plan.file)) this.#follow(plan);
     for (const { plan, line } of this.#unfollowed) {
       // The path after `<<<` is relative to the page that includes the partial, where it has been tried too.
       if (hasCodeImport(line.text) && this.#partials.has(identityOf(plan.file))) continue;
@@ -125,12 +99,15 @@ class Planner {
     const { file } = plan;
     const page = readOrEmpty(file);
     const settings = snippetSettings(file);
-    for (const name of settings.appended) {
+    for (const name of isMarkdown(file) ? settings.appended : []) {
       const appended = snippetPaths(name, settings).find(isFile);
       if (appended !== undefined && isMarkdown(appended)) this.addPage(shownPath(appended));
     }
     if (/\[.+\]/.test(file) && /<!--\s*@content\s*-->/.test(page)) this.#addGenerated(plan, page);
-    for (const component of codeComponents(page, syntaxOf(file))) this.#addComponent(plan, component);
+    const components = componentsIn(file, page);
+    plan.assembled.push(...components.figures);
+    for (const { flaw, ...origin } of components.flaws) this.#addFlaw(plan, origin, flaw);
+    if (!isMarkdown(file)) return;
     if (!hasInclude(page) && !hasCodeImport(page) && !mayImportPage(page)) return;
     const lines = withVitePressIncludes(withSnippets(linesOf(file, page), file), file);
     const { files, missing } = importedPages(lines, file);
@@ -161,14 +138,6 @@ class Planner {
         hidesFigure: false,
       },
     );
-  }
-
-  #addComponent(plan: PagePlan, { line, info, text }: CodeComponent): void {
-    const { file } = plan;
-    const kind = text === undefined ? undefined : fenceKind(info, text);
-    const flaw = text === undefined ? computedText : fenceFlaw(info, text, kind);
-    if (flaw) this.#addFlaw(plan, { file, line }, flaw);
-    if (kind) plan.assembled.push({ file, line, text: text!, isDesign: kind === 'design', origins: [] });
   }
 
   #addFigure(plan: PagePlan, figure: Fence | FlawedFence | PageElement, lines: readonly SourceLine[]): void {

@@ -1,51 +1,45 @@
 /** `check` and `figure` for pages with fences and elements. */
-import { settingIn } from '../../../lessons/kit/element/settings.ts';
 import { counted } from '../../text/count.ts';
-import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-element.ts';
-import type { DesignReport } from '../design/design-report.ts';
-import { checkDesign } from '../docs/check-design.ts';
 import {
-  designJson,
-  designStatus,
-  located,
-  printDesignWarnings,
-  verdictLines,
-  withoutClaim,
-} from '../docs/design-verdict.ts';
-import { hasPageExtension } from './find-pages.ts';
-import { checkFigure } from '../docs/check-figure.ts';
-import type { PageElement } from '../docs/elements.ts';
-import type { Fence, FlawedFence } from '../docs/fences.ts';
-import { machineReader } from '../docs/fence-machine.ts';
-import { readFence } from '../../embedding/fence/read-spec.ts';
-import { syntaxOf } from '../docs/markdown.ts';
+  type Checked,
+  type CheckedFigures,
+  checkFigures,
+  type PageDesign,
+  type PageFigure,
+  placeOf,
+  runStatus,
+  statusOf,
+} from '../docs/check-page.ts';
+import { designJson, located, printDesignWarnings, verdictLines, withoutClaim } from '../docs/design-verdict.ts';
+import { type FlawedFence, lostLetter } from '../docs/fences.ts';
+import { hasPageExtension, isMarkdown } from '../docs/markdown.ts';
+import { hasFigures } from '../docs/page-figures.ts';
 import type { LineWarning } from '../../authoring/language/parse/script.ts';
-import { prove } from '../../authoring/language/prove.ts';
 import {
   resultLines,
   diagnosticLines,
-  exitStatus,
   jsonReport,
   printSkipped,
   printWarnings,
   paintedMark,
   printUntested,
 } from '../docs/report.ts';
-import { isDesign, largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
+import { isDesign, largestPageMb, readContent } from '../docs/text-file.ts';
 import { pictureSuffix } from '../docs/picture-line.ts';
-import { designVerdictLine, verdictEdits, verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
+import { verdictEdits } from '../docs/verdict-line.ts';
 import { exactText, fileBytes, fileText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { exitStatusOf, notTested, wordsOf } from '../../text/verdict.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import type { Options } from './options.ts';
-import { ownFigures, planPages, type AssembledFigure, type PagePlan, type PlacedFlaw } from './page-plan.ts';
+import { ownFigures, planPages, type PagePlan } from './page-plan.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { editPage } from './edit-page.ts';
 import { checkPictures, drawPictures, type PictureRemark, type TakenFiles } from './page-pictures.ts';
 import { ChangedFileError } from './update-file.ts';
+import { checkBuiltPage } from '../docs/built-page.ts';
 import { drawnPage, FenceError } from '../docs/fence-figure.ts';
 
 /** `zootrope check docs`. A text that rules harm out runs with many seeds, since a claim that holds by luck would fail later. */
@@ -113,23 +107,18 @@ function summaryLine(pageCount: number, results: readonly FigureResult[]): strin
   return `${counted(results.length, 'figures')} in ${counted(pageCount, 'pages')}: ${counts.join(', ') || 'nothing to check'}`;
 }
 
-type PageFigure = Fence | PageElement | AssembledFigure | Pick<Fence, 'line' | 'text' | 'isDesign'>;
-
 /** Any other file is one text or design. */
 function figuresIn(plan: PagePlan, page: string): { figures: PageFigure[]; flawed: FlawedFence[] } {
-  if (!hasPageExtension(plan.file))
+  if (!hasPageExtension(plan.file) && !hasFigures(plan.file, page))
     return { figures: [{ line: 1, text: page, isDesign: isDesign(plan.file, page) }], flawed: [] };
   const { figures, flawed } = ownFigures(plan, page);
   return { figures: [...figures, ...plan.assembled], flawed };
 }
 
-interface CheckedPage {
+interface CheckedPage extends CheckedFigures {
   plan: PagePlan;
   /** With the verdicts that `--write` has added. */
   bytes: Buffer;
-  checked: (Checked | PageDesign)[];
-  /** The fences that only have our name as their title. They get a warning, but never fail. */
-  samples: PlacedFlaw[];
 }
 
 function checkPage(
@@ -139,80 +128,34 @@ function checkPage(
 ): CheckedPage {
   const { file } = plan;
   const bytes = fileBytes(file, largestPageMb);
-  const isRewritten = (write || draw) && syntaxOf(file) !== 'html';
+  const isRewritten = (write || draw) && isMarkdown(file);
   const page = isRewritten ? exactText(file, bytes) : fileText(file, bytes);
   const { figures, flawed } = figuresIn(plan, page);
-  // A letter that is lost in a page's prose does no harm, but one that is lost in a figure could change its verdict.
-  for (const source of new Set(figures.filter(hasReplacementCharacter).flatMap((figure) => sourcesOf(figure, file))))
+  // A figure with a lost letter would fail anyway, but this names the byte's line.
+  for (const source of new Set(figures.filter(hasLostLetter).flatMap((figure) => sourcesOf(figure, file))))
     exactText(source, source === file ? bytes : fileBytes(source, largestPageMb));
-  const lines = page.split('\n');
-  const check = (figure: PageFigure, at: number): Checked => {
-    const place = placeOf(figure, file);
-    const onSeed = (done: number) => {
-      collectGarbage();
-      show(`${place.file}:${place.line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / figures.length);
-    };
-    const runs = { seeds: Number(seeds), ticks: true, onSeed };
-    if ('attributes' in figure) return { ...place, ...checkElement(figure, runs) };
-    const { text } = figure;
-    const isFence = 'before' in figure;
-    const sentences = withoutDrawingSettings(text);
-    if (!isFence && !place.origins && !sentences.split('\n').some(settingIn))
-      return { ...place, text, proof: prove(sentences, { ...runs, draws: false }) };
-    const proof = checkFigure(readFence(text), {
-      ...runs,
-      draws: false,
-      readMachine: machineReader(place.file, { runModules }),
-    });
-    return { ...place, text, proof, verdict: isFence ? verdictLine(lines, figure, proof, site) : undefined };
-  };
-  const checked = figures.map((figure, at): Checked | PageDesign => {
-    if ('attributes' in figure || !figure.isDesign) return withoutTrace(check(figure, at));
-    const place = placeOf(figure, file);
-    show(`${place.file}:${place.line}`, at / figures.length);
-    const { mistake, verdict, claims, findings, gaps, warnings, evidence } = checkDesign(figure.text, undefined, {
-      page: place.file,
-    });
-    const design = { mistake, verdict, claims, findings, gaps, warnings, evidence, logs: [] };
-    return {
-      ...place,
-      design,
-      verdict: 'before' in figure ? designVerdictLine(lines, figure, design) : undefined,
-    };
-  });
-  const hiding = flawed.filter(({ flaw }) => flaw.hidesFigure);
-  const flaws = [
-    ...flawed
-      .filter(({ line }) => !figures.some((figure) => 'before' in figure && figure.line === line))
-      .map(({ line, flaw }) => ({ file, line: line - 1, flaw })),
-    ...plan.flaws,
-  ];
-  const verdicts = checked.flatMap(({ verdict }) => verdict ?? []);
-  return {
-    plan,
-    bytes: write ? editPage(file, bytes, verdictEdits(verdicts)) : bytes,
-    checked: [
-      ...checked.map((result, at) => {
-        const isFence = 'before' in figures[at]!;
-        const flaw = isFence && hiding.find(({ line }) => line === result.line)?.flaw;
-        return { ...result, isFence, ...(flaw && { skipped: [flaw], skippedLine: result.line - 1 }) };
-      }),
-      ...flaws
-        .filter(({ flaw }) => flaw.hidesFigure)
-        .map(({ flaw, ...place }) => ({ ...place, text: '', proof: withoutClaims(), skipped: [flaw] })),
-    ],
-    samples: flaws.filter(({ flaw }) => !flaw.hidesFigure),
-  };
+  const { checked, samples } = checkFigures(
+    { file, lines: page.split('\n'), figures, flawed, flaws: plan.flaws },
+    {
+      seeds: Number(seeds),
+      site,
+      runModules,
+      onStep(place, at, done) {
+        if (done !== undefined) collectGarbage();
+        const seed = done === undefined ? '' : ` · seed ${done + 1} of ${seeds}`;
+        show(`${place.file}:${place.line}${seed}`, (at + (done ?? 0) / Number(seeds)) / figures.length);
+      },
+    },
+  );
+  if (!write || !isRewritten) return { plan, bytes, checked, samples };
+  const edits = verdictEdits(checked.flatMap(({ verdict }) => verdict ?? []));
+  const updated = checked.map((result) => ({ ...result, verdict: undefined }));
+  return { plan, bytes: editPage(file, bytes, edits), checked: updated, samples };
 }
 
-function placeOf(figure: PageFigure, page: string): Pick<Checked, 'file' | 'line' | 'origins'> {
-  const file = 'file' in figure ? figure.file : page;
-  return { file, line: figure.line, ...('origins' in figure && { origins: figure.origins }) };
-}
-
-function hasReplacementCharacter(figure: PageFigure): boolean {
+function hasLostLetter(figure: PageFigure): boolean {
   const texts = 'attributes' in figure ? [figure.content, ...figure.attributes.values()] : [figure.text];
-  return texts.some((text) => text.includes('\uFFFD'));
+  return lostLetter(texts.join('')) !== undefined;
 }
 
 /** @returns the files in which a figure's lines are written. */
@@ -224,18 +167,17 @@ function sourcesOf(figure: PageFigure, page: string): string[] {
 /** Checks the pictures under a page's fences, or draws them. It finds the fences again, since `--write` may have moved them. */
 async function picturesOf(
   { plan, bytes, checked }: CheckedPage,
-  { draw, 'run-modules': runModules }: Options,
+  options: Options,
   taken: TakenFiles,
 ): Promise<Map<Checked | PageDesign, PictureRemark | undefined>> {
   const { file } = plan;
+  const [draw, runModules] = [options.draw && isMarkdown(file), options['run-modules']];
   const results = checked.filter(({ isFence }) => isFence);
   if (results.length === 0) return new Map();
   const text = fileText(file, bytes);
   if (!draw && !text.includes(pictureSuffix)) return new Map();
   const fences = figuresIn(plan, text).figures.filter((figure) => 'before' in figure);
-  const passed = results.map(
-    (result) => ('design' in result ? designStatus(result.design) : exitStatus(result.proof)) === 0,
-  );
+  const passed = results.map((result) => runStatus(result) === 0);
   const page = { file, bytes, lines: text.split('\n'), fences, passed, runModules };
   const { edits, remarks } = draw ? await drawPictures(page, taken) : { edits: [], remarks: await checkPictures(page) };
   editPage(file, bytes, edits);
@@ -261,40 +203,13 @@ function withPicture(result: FigureResult, remark: PictureRemark | undefined, js
   };
 }
 
-interface Checked extends CheckedElement {
-  file: string;
-  line: number;
-  origins?: readonly string[];
-  isFence?: boolean;
-  /** The line that `skipped` is about, if that is a fence's opening line. */
-  skippedLine?: number;
-  verdict?: VerdictLine | undefined;
-}
-
-interface PageDesign extends Pick<Checked, 'file' | 'line' | 'origins' | 'isFence' | 'verdict'> {
-  design: DesignReport;
-}
-
-/** Keeps only what is reported, so that a page's runs aren't all in memory at once. */
-function withoutTrace(checked: Checked): Checked {
-  const { played, expected, headline, untested, undecided, caveats } = checked.proof;
-  const { script, diagnostics, idle } = played;
-  return {
-    ...checked,
-    proof: { played: { script, diagnostics, idle }, expected, headline, untested, undecided, caveats },
-  };
-}
-
-const outOfDate = '✗ this verdict is out of date; --write updates it';
-
-function report(checked: Checked, { json, write }: Options): FigureResult {
+function report(checked: Checked, { json }: Options): FigureResult {
   const { file, line, text, proof, verdict, skipped: [gap, ...gaps] = [], isIllustration } = checked;
-  const written = write ? undefined : verdict;
-  const outdated = written && (written.isOutdated || written.falseNumber !== undefined) ? written.at + 1 : undefined;
+  const outdated = verdict?.failure === undefined ? undefined : verdict.at + 1;
   const warnings = [...(checked.warnings ?? []), ...(proof.played.script.warnings ?? []), ...proof.caveats];
-  if (written?.stands !== undefined && outdated === undefined && written.stands !== written.due[0]) {
+  if (verdict && !outdated && verdict.stands.length > 0 && verdictEdits([verdict]).length > 0) {
     const says = 'This verdict’s wording differs from Zootrope’s; --write replaces it.';
-    warnings.push({ line: written.at + 2 - line, code: 'stale-verdict', says });
+    warnings.push({ line: verdict.at + 2 - line, code: 'stale-verdict', says });
   }
   const skipped = gap && notTested(gap, ...gaps);
   const unchecked = isIllustration ? undefined : skipped;
@@ -309,16 +224,14 @@ function report(checked: Checked, { json, write }: Options): FigureResult {
     if (unchecked)
       writeOut(`${file}:${checked.skippedLine ?? line}: ${paintedMark(unchecked, isTTY)} ${wordsOf(unchecked)}\n`);
     else if (skipped) printWarnings({ warnings: [{ line: 1, says: wordsOf(skipped) }] }, place);
-    const falseNumber =
-      written?.falseNumber && `✗ “${written.falseNumber}” in this verdict doesn’t match the run; --write updates it`;
-    if (outdated) writeOut(`${file}:${outdated}: ${falseNumber ?? outOfDate}\n`);
+    if (outdated) writeOut(`${file}:${outdated}: ✗ ${verdict!.failure}\n`);
   }
   const found = jsonReport(proof, text, line, warnings);
   // What held is another figure than the one that was meant.
   const expect = unchecked ? found.expect.map((answer) => (answer ? null : answer)) : found.expect;
   return {
     outcome: outdated ? 'failed' : outcomeOf(checked),
-    status: Math.max(outdated ? 1 : 0, unchecked ? exitStatusOf(unchecked) : 0, exitStatus(proof)),
+    status: statusOf(checked),
     summary: { file, line, ...found, expect, outdated, skipped: checked.skipped?.map(({ says }) => says).join(' ') },
   };
 }
@@ -330,18 +243,18 @@ function outcomeOf({ proof: { played, headline }, skipped, isIllustration }: Che
   return skipped ? 'skipped' : 'passed';
 }
 
-function reportDesign(checked: PageDesign, { json, write }: Options): FigureResult {
+function reportDesign(checked: PageDesign, { json }: Options): FigureResult {
   const { file, line, design, verdict } = checked;
-  const outdated = !write && verdict?.isOutdated ? verdict.at + 1 : undefined;
+  const outdated = verdict?.failure === undefined ? undefined : verdict.at + 1;
   if (!json) {
     const place = { file, firstLine: line, origins: checked.origins };
     printDesignWarnings(design, place);
     if (design.mistake) writeErr(`${located(design.mistake, place)}\n`);
     else if (design.claims.length === 0) writeOut(`${file}:${line}: ${withoutClaim}\n`);
     for (const found of verdictLines(design, place, process.stdout.isTTY)) writeOut(`${found}\n`);
-    if (outdated) writeOut(`${file}:${outdated}: ${outOfDate}\n`);
+    if (outdated) writeOut(`${file}:${outdated}: ✗ ${verdict!.failure}\n`);
   }
-  const status = Math.max(outdated ? 1 : 0, designStatus(design));
+  const status = statusOf(checked);
   return {
     outcome: design.verdict.status === 'unknown' ? 'not tested' : status > 0 ? 'failed' : 'passed',
     status,
@@ -359,6 +272,7 @@ export async function figuresInPage(
     const drawn = withProgress((bar) =>
       drawnPage(text, page, { runModules }, (line, part) => bar.update(`${page}:${line}`, part)),
     );
+    checkBuiltPage(text, page, { runModules });
     if (out !== undefined) saveText(out, drawn);
     // A site generator gets the author's own text unchanged.
     else process.stdout.write(process.stdout.isTTY ? withVisibleControls(drawn) : drawn);

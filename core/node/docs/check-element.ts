@@ -21,7 +21,8 @@ import { catalog, readFigureText, storyBeats } from '../views/package-data.ts';
 import { parseText } from '../../authoring/language/parse/parse-text.ts';
 import type { LineWarning } from '../../authoring/language/parse/script.ts';
 import { checkFigure } from './check-figure.ts';
-import type { PageElement } from './elements.ts';
+import { isExpectation, type PageElement } from './elements.ts';
+import { lostLetter } from './fences.ts';
 import { readElement } from '../../embedding/fence/read-spec.ts';
 import { type Proof, proofOf, prove, type ProveOptions } from '../../authoring/language/prove.ts';
 import type { Gap } from '../../text/verdict.ts';
@@ -55,17 +56,20 @@ export function checkElement(
     return { proof: withoutClaims(), text: '', skipped: [gap] };
   }
   const read: AttributeReader = (name) => attributes.get(name) ?? null;
-  const text = ownText(read, content);
+  const shown = ownText(read, content);
+  const text = withExpectations(shown, content);
   const computed = element.computed.filter((name) =>
     name === 'content' ? !attributes.has('lesson') : [...essential, ...optional].includes(name),
   );
   const names = [...new Set(computed)].map((name) => ({ '...': 'attributes', content: 'text' })[name] ?? `"${name}"`);
   // After a typo, the figure that was checked isn't the one that was meant. Any other attribute may be the page's own.
   const unknown = unknownAttributes([...attributes.keys(), ...element.computed.filter((name) => name !== 'content')]);
-  const typos = unknown.flatMap(({ says, isMisspelt }): Gap[] =>
+  const flaws = unknown.flatMap(({ says, isMisspelt }): Gap[] =>
     isMisspelt ? [{ code: 'misspelt', says, advice: 'Correct the attribute.' }] : [],
   );
-  const skipped = [...typos, ...(names.length > 0 ? [computedGap(names, computed.includes('content'))] : [])];
+  const lost = lostLetter([content, ...attributes.values()].join(''));
+  if (lost) flaws.push(lost);
+  const skipped = [...flaws, ...(names.length > 0 ? [computedGap(names, computed.includes('content'))] : [])];
   const isClaimUnchecked = /\bexpect\b/i.test(content) && computed.some((name) => !drawingOnly.includes(name));
   const result = (proof: Proof): CheckedElement => ({
     proof,
@@ -73,17 +77,18 @@ export function checkElement(
     warnings: unknown.flatMap(({ says, isMisspelt }) =>
       isMisspelt ? [] : { line: 1, code: 'unknown-attribute', says },
     ),
-    ...(skipped.length > 0 && { skipped, isIllustration: typos.length === 0 && !isClaimUnchecked }),
+    ...(skipped.length > 0 && { skipped, isIllustration: flaws.length === 0 && !isClaimUnchecked }),
   });
   // A primer's beat chooses its run.
   const needed = primerNamed(catalog, attributes.get('lesson')) ? [...essential, 'beat'] : essential;
   if (computed.some((name) => needed.includes(name))) return result(withoutClaims());
   try {
     if (!isClosed) throw new RangeError('it has no </zootrope-figure>, so it hides what follows');
-    if (isFenced(read, text)) return result(checkFigure(readElement(read, text, 1), { ...options, draws: false }));
-    if (text === '') {
+    const asFence = (): Proof => checkFigure(readElement(read, text, 1), { ...options, draws: false });
+    if (isFenced(read, shown)) return result(asFence());
+    if (shown === '') {
       checkLesson(read);
-      return result(withoutClaims());
+      return result(text === '' ? withoutClaims() : asFence());
     }
     const proof = prove(text, { ...options, seed: readSeed(read('seed') || '7') });
     if (proof.played.figure) textStops(read, proof.played.figure, '');
@@ -92,6 +97,13 @@ export function checkElement(
     if (!(error instanceof RangeError)) throw error;
     return result(withoutClaims(`zootrope-figure: ${error.message}`));
   }
+}
+
+/** A browser takes other text in a lesson's element for a fallback, but its expectations are claims all the same. */
+function withExpectations(shown: string, content: string): string {
+  const own = shown.split('\n');
+  const text = content.split('\n').map((line, at) => own[at] || (isExpectation(line) ? line : ''));
+  return shown === '' && !text.some(Boolean) ? '' : text.join('\n');
 }
 
 function computedGap(names: readonly string[], hasTemplate: boolean): Gap {

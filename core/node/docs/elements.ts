@@ -3,6 +3,7 @@
  * can't see what a component or an include adds.
  */
 import { bodyOf, decodeEntities, onlyLineBreaks, scanBlocks, type PageSyntax } from './markdown.ts';
+import { harmExpectation } from '../../embedding/fence/figure-spec.ts';
 import { editDistance } from '../../text/did-you-mean.ts';
 import { countLineBreaks } from '../../text/line-breaks.ts';
 import { replaceEach } from './page-lines.ts';
@@ -46,6 +47,8 @@ const tokens: Record<PageSyntax, string[]> = {
   // Docusaurus reads .md files as MDX.
   markdown: [htmlComment, mdxComment, escapeOrCodeSpan, tag],
   mdx: [...quotingTokens, tag],
+  // A string may be a template for the page, so it hides nothing.
+  source: [htmlComment, mdxComment, /(?<=^|\n)[ \t]*(?:\/\/.*|\/\*[^]*?\*\/)/.source, tag],
 };
 const samples = ['script', 'style', 'textarea', 'title', 'xmp', 'code', 'pre'];
 
@@ -59,7 +62,7 @@ interface PageScan {
 export function scanPage(page: string, syntax: PageSyntax): PageScan {
   const found: PageScan = { elements: [], comments: [] };
   if (!/<zootrope-|<\w+-figure|\{\s*\/\*/i.test(page)) return found;
-  const source = syntax === 'html' ? page : withoutCodeBlocks(page, syntax);
+  const source = syntax === 'html' || syntax === 'source' ? page : withoutCodeBlocks(page, syntax);
   const token = new RegExp(tokens[syntax].join('|'), 'gi');
   const unclosed = new Set<string>();
   let [line, counted] = [1, 0];
@@ -78,6 +81,8 @@ export function scanPage(page: string, syntax: PageSyntax): PageScan {
     const inner = rest.slice(0, Math.max(0, length));
     if (isFigure) {
       const isClosed = length !== -1 && !/<zootrope-figure/i.test(inner);
+      // In a message or a comment, a bare tag only names the element.
+      if (syntax === 'source' && !isClosed && attributes.trim() === '') continue;
       const typo = name !== 'zootrope-figure' && { misspeltTag: name };
       found.elements.push({ line, isClosed, ...typo, ...readElement(attributes, isClosed ? inner : '', syntax) });
     } else token.lastIndex += inner.length;
@@ -119,7 +124,7 @@ const attribute = new RegExp(
   'g',
 );
 /** Of Liquid, Jinja, Vue and the like. */
-const placeholder = /\{[{%]|<%/;
+const placeholder = /\{[{%]|<[%?]|\$\{/;
 
 function readElement(source: string, inner: string, syntax: PageSyntax): Omit<PageElement, 'line' | 'isClosed'> {
   const attributes = new Map<string, string>();
@@ -139,7 +144,7 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
     if (part.startsWith('&')) return decodeEntities(part);
     if (/^<|^\{\s*\/\*/.test(part)) return onlyLineBreaks(part);
     const value = constantIn(part.slice(1, -1));
-    if (value === undefined && syntax !== 'mdx') return part;
+    if (value === undefined && syntax === 'markdown') return part;
     if (value === undefined) computed.push('content');
     return onlyLineBreaks(/^\{\s*/.exec(part)![0]) + (value ?? '');
   });
@@ -152,12 +157,22 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
   };
 }
 
-/** Beside a fallback picture, only a `<pre>` has text to run. The lines keep their numbers. */
+/** Beside a fallback picture, only a `<pre>` has text to run, but an expectation is never a fallback. The lines keep their numbers. */
 function withoutFallback(inner: string): string {
   if (!/<(svg|img)\b|!\[/i.test(inner)) return inner;
+  const expectations = (html: string): string =>
+    html
+      .replace(/<svg\b[^]*?<\/svg\s*>|<[^<>]*>|!\[[^\]]*\]\([^)]*\)/gi, onlyLineBreaks)
+      .replace(/^.+$/gm, (line) => (isExpectation(line) ? line : ''));
   const pre = /<pre\b[^]*?<\/pre\s*>/i.exec(inner);
-  return pre ? onlyLineBreaks(inner.slice(0, pre.index)) + pre[0] : '';
+  if (!pre) return expectations(inner);
+  return (
+    expectations(inner.slice(0, pre.index)) + pre[0] + expectations(inner.slice(pre.index + pre[0].length)).trimEnd()
+  );
 }
+
+/** Fallback text begins with a capital letter, so that counts only in the words that a lesson takes. */
+export const isExpectation = (line: string): boolean => /^\s*expect\b/.test(line) || harmExpectation.test(line.trim());
 
 /** @returns the value of a JavaScript number or string, and undefined for any other expression. */
 export function constantIn(expression: string): string | undefined {

@@ -73,7 +73,7 @@ function nameIn({ language, words }: OpeningLine): string | undefined {
 /** Whether a fence with this opening line is ours or nearly so, if it holds a figure. */
 export const namesZootrope = (info: string): boolean => nameIn(readOpeningLine(info)) !== undefined;
 
-/** An opening line that doesn't do what its author may have meant. */
+/** An opening line that doesn't do what its author may have meant, or a damaged text. */
 export interface FenceFlaw extends Gap {
   /** Whether a figure goes unchecked because of it. Otherwise the fence holds ordinary code, and only gets a warning. */
   hidesFigure: boolean;
@@ -82,6 +82,13 @@ export interface FenceFlaw extends Gap {
 /** `caption` is left out, because some site generators read an attribute of that name themselves. */
 const settingName = /(?<![\w-])(view|machine|at|seed|lesson|variant|knobs|beat|do|names|design|case) ?[=:]/;
 
+/** A decoder leaves this sign for every byte that it can't read, so different names may have become equal. */
+export function lostLetter(text: string): Gap | undefined {
+  if (!text.includes('\uFFFD')) return undefined;
+  const advice = 'Save its file as UTF-8, and type the letter again.';
+  return { code: 'lost-letter', says: 'This figure has lost a letter, which shows as “\uFFFD”.', advice };
+}
+
 export function fenceFlaw(info: string, content: string, kind: FenceKind | undefined): FenceFlaw | undefined {
   const flaw = (says: string, advice: string, hidesFigure = true): FenceFlaw => ({
     code: 'misspelt',
@@ -89,6 +96,8 @@ export function fenceFlaw(info: string, content: string, kind: FenceKind | undef
     advice,
     hidesFigure,
   });
+  const lost = kind && lostLetter(content);
+  if (lost) return { ...lost, hidesFigure: true };
   const line = readOpeningLine(info);
   if (line.language === 'zootrope' && settingName.test(line.unquoted))
     return flaw('Settings on this line are ignored.', 'Put them inside the fence, as in "view: stage".');

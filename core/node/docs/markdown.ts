@@ -3,10 +3,19 @@ import MarkdownIt, { type StateBlock } from 'markdown-it';
 import { blockScanner, type BlockVisitor } from './block-scanner.ts';
 import { countLineBreaks } from '../../text/line-breaks.ts';
 
-export type PageSyntax = 'markdown' | 'mdx' | 'html';
+/** `source` is any other file that may hold a figure, such as a component or a template. */
+export type PageSyntax = 'markdown' | 'mdx' | 'html' | 'source';
+
+/** Also the dialects of Markdoc, Quarto, R and Svelte. */
+export const isMarkdown = (file: string): boolean => /\.(mdx?|markdown|mdown|mkd|mdoc|[qr]md|svx)$/i.test(file);
+
+export const hasPageExtension = (file: string): boolean => isMarkdown(file) || syntaxOf(file) === 'html';
 
 export function syntaxOf(file: string): PageSyntax {
-  return /\.html?$/i.test(file) ? 'html' : /\.mdx$/i.test(file) ? 'mdx' : 'markdown';
+  if (/\.html?$/i.test(file)) return 'html';
+  if (/\.mdx$/i.test(file)) return 'mdx';
+  // Standard input has no extension.
+  return isMarkdown(file) || !/\.\w+$/.test(file) ? 'markdown' : 'source';
 }
 
 /** Keeps the line breaks, so that what follows stays on its line. */
@@ -99,7 +108,10 @@ export const decodeEntities = (html: string): string =>
 
 /** @param body from `bodyOf`. */
 export function scanBlocks(body: string, syntax: PageSyntax, visit: BlockVisitor): void {
-  const dialect: Dialect = { isMdx: syntax === 'mdx', containers: new Float32Array(countLineBreaks(body) + 1) };
+  const dialect: Dialect = {
+    isMdx: syntax === 'mdx' || syntax === 'source',
+    containers: new Float32Array(countLineBreaks(body) + 1),
+  };
   scanDialect(body, visit, dialect);
 }
 

@@ -3,8 +3,10 @@
  * request in JSON, and gets one line in reply. Warnings go to standard error.
  */
 import { createInterface } from 'node:readline';
+import { checkBuiltLines } from './built-page.ts';
 import { checkOpeningLine, FenceError, fenceMarkup, type FenceOptions } from './fence-figure.ts';
 import { fenceFlaw, fenceKind, scanFences, type Fence } from './fences.ts';
+import type { SourceLine } from './includes/source-lines.ts';
 import type { PageSyntax } from './markdown.ts';
 import { pictureUnder } from './picture-line.ts';
 
@@ -27,6 +29,20 @@ interface DrawRequest {
   file: string;
   origins: string[];
   options: FenceOptions;
+}
+
+interface CheckRequest {
+  file: string;
+  /** The page's lines, with its snippets included. */
+  lines: SourceLine[];
+  options: FenceOptions;
+}
+
+interface Reply {
+  html?: string | undefined;
+  error?: string;
+  /** The files that were read, for `mkdocs serve` to watch. */
+  files: string[];
 }
 
 /** @param page with its snippets included. */
@@ -55,27 +71,32 @@ function findFences(page: string): FoundFence[] {
   return found;
 }
 
-/** @returns also the files that were read, for `mkdocs serve` to watch. */
-function drawFence({ fence, file, origins, options }: DrawRequest): { html?: string; error?: string; files: string[] } {
-  const { info, text, line } = fence;
+function replyOf(work: (onFile: (file: string) => void) => string | void): Reply {
   const files: string[] = [];
-  const at = {
-    file,
-    firstLine: line,
-    origins,
-    kind: fenceKind(info, text),
-    onFile: (read: string) => files.push(read),
-  };
   try {
-    checkOpeningLine(info, text, at, options);
-    return at.kind ? { html: fenceMarkup(text, at, options), files } : { files };
+    return { html: work((file) => files.push(file)) ?? undefined, files };
   } catch (error) {
     if (!(error instanceof FenceError)) throw error;
     return { error: error.message, files };
   }
 }
 
+function drawFence({ fence: { info, text, line }, file, origins, options }: DrawRequest): Reply {
+  return replyOf((onFile) => {
+    const at = { file, firstLine: line, origins, kind: fenceKind(info, text), onFile };
+    checkOpeningLine(info, text, at, options);
+    return at.kind && fenceMarkup(text, at, options);
+  });
+}
+
+/** The paths in a fence are relative to the file that has its opening line. */
+function checkPage({ file, lines, options }: CheckRequest): Reply {
+  return replyOf((onFile) => checkBuiltLines(lines, file, { ...options, onFile }, ({ line }) => lines[line - 2]!.file));
+}
+
 for await (const line of createInterface(process.stdin)) {
-  const request = JSON.parse(line) as DrawRequest | { page: string };
-  process.stdout.write(`${JSON.stringify('page' in request ? findFences(request.page) : drawFence(request))}\n`);
+  const request = JSON.parse(line) as DrawRequest | CheckRequest | { page: string };
+  const reply =
+    'page' in request ? findFences(request.page) : 'lines' in request ? checkPage(request) : drawFence(request);
+  process.stdout.write(`${JSON.stringify(reply)}\n`);
 }

@@ -27,6 +27,11 @@ export function unknownAttributes(names: readonly string[]): { says: string; isM
   return names
     .filter((name) => /^(?!on)[a-z]\w*$/.test(name) && !harmless.has(name) && !attributeNames.includes(name))
     .map((name) => {
+      if (/^expects?$/.test(name))
+        return {
+          says: `<zootrope-figure> has no attribute "${name}"; an expectation goes inside the element.`,
+          isMisspelt: true,
+        };
       const meant = ofOtherElements.has(name) ? undefined : meantSetting(name, attributeNames);
       const advice = meant ? `did you mean "${meant}"?` : `its attributes are ${attributeNames.join(', ')}.`;
       return { says: `<zootrope-figure> has no attribute "${name}"; ${advice}`, isMisspelt: meant !== undefined };

@@ -188,7 +188,9 @@ describe('MkDocs with its own theme, and without SuperFences', needs(found), () 
 
   test('the picture that is for GitHub is left out', async () => {
     const page = `\`\`\`zootrope\n${late}\n\`\`\`\n\n![For GitHub](a.zootrope.svg)\n`;
-    expect(await buildWith({ 'plain/index.md': page, 'parts/footer.md': '' })).toMatchObject({ status: 0 });
+    const files = { 'plain/index.md': page, 'parts/footer.md': '' };
+    expect(await buildWith(files)).toEqual({ status: 1, output: expect.stringContaining('a.zootrope.svg is missing') });
+    expect(await buildWith({ ...files, 'plain/a.zootrope.svg': '<svg/>' })).toMatchObject({ status: 0 });
     expect(site.project.read('site/index.html').match(/<figure|<img/g)).toEqual(['<figure']);
   });
 

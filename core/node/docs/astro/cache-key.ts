@@ -11,8 +11,9 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isJson } from '../../../embedding/fence/machine-file.ts';
 import { packageFile } from '../../wire/version.ts';
+import { isDevServer } from '../dev-server.ts';
 import type { FenceOptions } from '../fence-figure.ts';
-import { astroRuns, isAstroDev, noticeAstroCaller } from './command.ts';
+import { astroRuns, noticeAstroCaller } from './command.ts';
 import { restartOnChange } from './restart.ts';
 
 /** The first line of the record. */
@@ -38,11 +39,11 @@ const recordFile = (): string => resolve('node_modules/.astro/zootrope.jsonl');
 export function astroCacheKey(options?: FenceOptions): object | undefined {
   noticeAstroCaller();
   if (!astroRuns()) return undefined;
-  return { zootrope: recordedId() ?? newId(), isDev: isAstroDev(), options };
+  return { zootrope: recordedId() ?? newId(), isDev: isDevServer(), options };
 }
 
 export function recordNamedFile(file: string, page: string, { runModules }: FenceOptions): void {
-  if (isAstroDev()) restartOnChange(file, page);
+  if (isDevServer()) restartOnChange(file, page);
   try {
     const isKnown = existsSync(file) && (!runModules || isJson(file));
     const named: NamedFile = { file, page, hash: isKnown ? hashOf([file]) : undefined };
@@ -64,7 +65,7 @@ function recordedId(): string | undefined {
     if (heading.zootrope !== ownHash() || heading.folder !== process.cwd()) return undefined;
     if (files.some(({ file, hash }) => hash !== hashOf([file]))) return undefined;
     // The pages that come from the cache won't name their files again.
-    if (isAstroDev()) for (const { file, page } of files) restartOnChange(file, page);
+    if (isDevServer()) for (const { file, page } of files) restartOnChange(file, page);
     return heading.id;
   } catch {
     // The record or one of its files is missing.

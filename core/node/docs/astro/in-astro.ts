@@ -2,31 +2,37 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { machineFile } from '../../../embedding/fence/machine-file.ts';
 import { readFence } from '../../../embedding/fence/read-spec.ts';
+import { checkBuiltPage } from '../built-page.ts';
 import type { FigureBlock } from '../code-block.ts';
 import { figureData, type FenceOptions } from '../fence-figure.ts';
 import { forgetAstroCache, recordNamedFile } from './cache-key.ts';
-import { astroRuns, stopAstroBuild, withAstroDefaults } from './command.ts';
+import { astroRuns, stopAstroBuild } from './command.ts';
 
-type Draw = (figure: FigureBlock) => Record<string, unknown>;
+/** What a plugin does with a page. */
+interface PageTools {
+  /** @returns a figure's mdast data. */
+  draw: (figure: FigureBlock) => Record<string, unknown>;
+  /** Checks the page's whole text. */
+  check: (source: string) => void;
+}
 
-/**
- * Calls `render` with the options that apply, and a function that makes a figure's mdast data. If Astro is rendering the
- * page, a failure stops its build, and its cache depends on the files that the figures name.
- */
+/** If Astro is rendering the page, a failure stops its build, and its cache depends on the files that the figures name. */
 export function guardedInAstro<Result>(
   page: string,
-  given: FenceOptions | undefined,
-  render: (options: FenceOptions | undefined, draw: Draw) => Result,
+  options: FenceOptions | undefined,
+  render: (tools: PageTools) => Result,
 ): Result {
-  if (!astroRuns()) return render(given, (figure) => figureData(figure.text, figure, given));
-  const options = withAstroDefaults(given);
-  const onFile = (file: string) => recordNamedFile(file, page, options);
+  const onFile = (file: string) => astroRuns() && recordNamedFile(file, page, options ?? {});
   try {
-    return render(options, (figure) => {
-      missingFiles(figure).forEach(onFile);
-      return figureData(figure.text, { ...figure, onFile }, options);
+    return render({
+      draw(figure) {
+        if (astroRuns()) missingFiles(figure).forEach(onFile);
+        return figureData(figure.text, { ...figure, onFile }, options);
+      },
+      check: (source) => checkBuiltPage(source, page, { ...options, onFile }),
     });
   } catch (error) {
+    if (!astroRuns()) throw error;
     stopAstroBuild(error, page);
     // Astro may now cache the page without its content.
     forgetAstroCache();

@@ -6,8 +6,8 @@ import { chunk } from '../../wire/chunks.ts';
 import type { FigureBlock } from '../code-block.ts';
 import type { FenceOptions } from '../fence-figure.ts';
 
-/** What the loader is asked for: a figure, or to check that a Markdown file which a page imports gets its figures too. */
-export type LoaderRequest = { options?: FenceOptions | undefined } & ({ figure: FigureBlock } | { importedBy: string });
+/** What the loader is asked for: a figure, to check that an imported Markdown file gets its figures too, or else to check a page. */
+export type LoaderRequest = { options?: FenceOptions | undefined; figure?: FigureBlock; importedBy?: string };
 
 /** @param resource what the bundler resolves and reads for the loader. @returns a module's name in webpack's inline syntax. */
 export function loaderModule(request: LoaderRequest, resource: string): string {

@@ -1,6 +1,7 @@
 /** The webpack and Rspack loader behind the imports that imports.ts adds to a page. */
 import { relative, sep } from 'node:path';
 import { markupOf } from '../../../pictures/shapes/svg.ts';
+import { checkBuiltPage } from '../built-page.ts';
 import type { FigureBlock } from '../code-block.ts';
 import { FenceError, fenceFigure, reportFlaw, type FenceOptions } from '../fence-figure.ts';
 import { fencesIn } from '../fences.ts';
@@ -27,8 +28,9 @@ export default function loader(this: LoaderContext, source: string): string {
   // A build checks every figure anew, so it needn't know what a machine imports or which Zootrope drew the last one.
   this.cacheable(this.mode !== 'production');
   try {
-    if ('figure' in request) return figureModule(this, request.figure, request.options);
-    return importCheck(this, source, request.importedBy, request.options);
+    const { figure, importedBy, options } = request;
+    if (figure) return figureModule(this, figure, options);
+    return importedBy === undefined ? pageCheck(this, source, options) : importCheck(this, source, importedBy, options);
   } catch (error) {
     // The bundler prints the stack, which would bury the message.
     if (error instanceof FenceError) error.stack = error.message;
@@ -48,6 +50,12 @@ const dangerouslySetInnerHTML = { __html: ${JSON.stringify(html)} };
 export default () => createElement('div', { dangerouslySetInnerHTML });`;
 }
 
+/** @returns an empty module. */
+function pageCheck(context: LoaderContext, source: string, options: FenceOptions | undefined): string {
+  checkBuiltPage(source, context.resourcePath, { ...options, onFile: (file) => context.addDependency(file) });
+  return '';
+}
+
 /** Docusaurus compiles a file outside the folders of its content plugins without any of the site's remark plugins. */
 function importCheck(context: LoaderContext, source: string, importedBy: string, options?: FenceOptions): string {
   const file = context.resourcePath;
@@ -60,6 +68,7 @@ function importCheck(context: LoaderContext, source: string, importedBy: string,
     const place = { file: relative('', file), firstLine: fence.line };
     reportFlaw({ code: 'misspelt', says, advice, hidesFigure: true }, place, options);
   }
+  pageCheck(context, source, options);
   return importedPages(source)
     .map((name) => `import ${JSON.stringify(loaderModule({ importedBy, options }, name))};`)
     .join('\n');
