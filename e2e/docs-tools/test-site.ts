@@ -105,7 +105,10 @@ export function testSite({ folder, build, output, placements, sample }: SiteOpti
   });
 
   test.for(sampleOf(pageFailures, Math.min(sample, 1)))('$name stops the build', async ({ markdown, message }) => {
-    const { file } = falsified(join(folder, 'fixtures'), placements[0]!);
+    const { file } = falsified(
+      join(folder, 'fixtures'),
+      placements.find(({ claim }) => !claim)!,
+    );
     const page = `${project!.read(file).trimEnd()}\n\n${markdown}\n`;
     const built = await project!.withFiles({ [file]: page }, () => project!.run(build));
     expect(built.status, built.output).toBeGreaterThan(0);
