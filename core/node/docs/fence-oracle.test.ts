@@ -170,7 +170,7 @@ const drafts = fc.record({
 });
 
 test.for(Object.keys(carriers))(
-  'a %s passes `check` and every build exactly if it is true',
+  '%s: a page passes `check` and every build exactly if it is true',
   { timeout: 600_000 },
   async (carrier) => {
     onTestFinished(() => void vi.unstubAllEnvs());
