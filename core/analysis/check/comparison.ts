@@ -58,6 +58,9 @@ export function compareRuns(claims: Comparison['claims'], simulated: ComparedRun
   return { agrees, says, claims, events, reasons };
 }
 
+/** A real run may take another branch than its simulation, so it doesn't excuse what the simulation broke. */
+export const inSimulation = (failure: string): string => `In the simulation: ${failure}`;
+
 export function isUnpaired({ simulatedMs, realMs }: Comparison['events'][number]): boolean {
   return simulatedMs === null || realMs === null;
 }

@@ -40,8 +40,8 @@ export interface ProveOptions {
   seeds?: number;
   /** Whether those must also be met wherever ZooKeeper's tick falls. */
   ticks?: boolean;
-  /** For somebody who waits for one text: tries fewer seeds if the run is large, and reports every answer that depends on the seed. */
-  isInteractive?: boolean;
+  /** Whether to report every answer that depends on the seed, also if it doesn't fail the text. It never changes a verdict. */
+  findsSeedWarnings?: boolean;
   /** Makes the text's own run. */
   simulate?: Simulate;
   /** False to skip that run's figure. */
@@ -52,22 +52,23 @@ export interface ProveOptions {
 
 /** Limitation: seeds are samples, so a pass is evidence and not a proof. */
 export function prove(text: string, options: ProveOptions = {}): Proof {
-  const { seed = 7, seeds = 1, ticks, isInteractive, onSeed = () => undefined, ...own } = options;
+  const { seed = 7, seeds = 1, ticks, findsSeedWarnings, onSeed = () => undefined, ...own } = options;
   const { script, setup, diagnostics } = parse(text);
   if (!setup) return proofOf({ script, diagnostics });
   const required = script.expects.filter(({ claim }) => rulesHarmOut(claim, setup));
-  const variations = otherSeeds(seed, required.length > 0 || isInteractive ? seeds - 1 : 0);
-  // The run that is kept comes last if it can, so that only one trace is in memory at a time.
-  const others = isInteractive ? [] : rerun(script, variations, onSeed);
+  const variations = otherSeeds(seed, seeds - 1);
+  // The run that is kept comes last, so that only one trace is in memory at a time.
+  const others = required.length > 0 ? rerun(script, variations, onSeed) : [];
   onSeed(others.length);
   const played = run(text, { ...own, seed });
   const recordsPerRun = played.run!.trace.records.length;
-  if (isInteractive) others.push(...rerun(script, variations, onSeed, { recordsPerRun, least: 0 }));
   const isOpen = required.length > 0 && played.judged!.every(({ holds }) => holds);
-  const budget = { recordsPerRun, least: isInteractive ? 0 : enoughRuns };
+  const budget = { recordsPerRun, least: enoughRuns };
   const phases = ticks && isOpen ? rerun(script, otherTicks(played), () => onSeed(seeds - 1), budget) : [];
   const proof = proofOf(played, { seeds: others, phases });
-  return isInteractive && seeds > 1 ? { ...proof, seedWarnings: seedWarnings(proof, others, seeds) } : proof;
+  if (!findsSeedWarnings) return proof;
+  const compared = required.length > 0 ? others : rerun(script, variations, onSeed, { recordsPerRun, least: 0 });
+  return { ...proof, seedWarnings: seedWarnings(proof, compared) };
 }
 
 /** An expectation that shows harm needs only one run in which the harm is done. */
@@ -145,18 +146,14 @@ function coverageOfAll(played: TextRun, others: readonly OtherRun[]): Coverage {
   };
 }
 
-/** @returns a warning for each line whose answer differs under another seed, or one that too few were tried. */
-function seedWarnings({ played, expected }: Proof, others: readonly OtherRun[], seeds: number): LineWarning[] {
+/** @returns a warning for each line whose answer differs under another seed. */
+function seedWarnings({ played, expected }: Proof, others: readonly OtherRun[]): LineWarning[] {
   const tried = counted(others.length + 1, 'seeds');
-  const warnings = resultsOf(played).answers.flatMap(({ line, isMet }, at): LineWarning[] => {
+  return resultsOf(played).answers.flatMap(({ line, isMet }, at): LineWarning[] => {
     const differing = others.filter(({ answers }) => answers[at]!.isMet !== isMet);
     const [first] = differing;
     if (!first || expected[at]?.failsIn !== undefined) return [];
     const says = `The answer is different for ${differing.length} of ${tried}. With --seed ${first.seed}: ${first.answers[at]!.says}`;
     return [{ line, code: 'depends-on-seed', says }];
   });
-  const [expectation] = expected;
-  if (warnings.length > 0 || others.length + 1 >= enoughRuns || !expectation) return warnings;
-  const says = `This run is large, so it was tried with only ${tried}; “zootrope check” tries ${seeds}.`;
-  return [{ line: expectation.line, code: 'few-seeds', says }];
 }

@@ -59,9 +59,7 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
     });
     const endless = await runOnEnsemble('build-a-lock-1', { code: 'for (;;);' });
     expect(endless).toEqual({ exit: 2, output: 'zootrope: Line 1: This loops without ever waiting for anything.\n' });
-    expect((await zk.getChildren('/')).filter((name) => /^(precious|zootrope-exercise)/.test(name))).toEqual([
-      'precious',
-    ]);
+    expect((await zk.getChildren('/')).filter((name) => /^(precious|zootrope-)/.test(name))).toEqual(['precious']);
     await zk.close();
   });
 });

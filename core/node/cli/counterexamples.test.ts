@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
@@ -47,11 +48,21 @@ test('a random failure that spares every call under every seed has hit nothing',
   expect([exit, JSON.parse(stdout)]).toMatchObject([1, { expect: [null], untested }]);
 });
 
-test('run says so if a text is too large to repeat', { tags: 'long' }, async () => {
-  const file = saved('web calls api 80 times a second, gives up after 1 s\nexpect no failed call');
-  const { exit, stdout } = await callZootrope('run', file, '--json');
-  expect([exit, JSON.parse(stdout)]).toMatchObject([0, { warnings: [{ code: 'few-seeds' }] }]);
-});
+test.each(sampleOf([20, 5, 10, 30], 1))(
+  'run and check give one verdict on a text with %i calls a second',
+  { tags: 'long', timeout: 120_000 },
+  async (rate) => {
+    const file = saved(
+      `web calls api ${rate} times a second, tries 3 times\napi fails 6 % of calls\nexpect no failed call`,
+    );
+    const answers = [];
+    for (const command of ['run', 'check']) {
+      const { exit, stdout } = await callZootrope(command, file);
+      answers.push([exit, /fails in \d+ of 20 runs, one of them with seed \d+/.exec(stdout)?.[0]]);
+    }
+    expect(answers[0]).toEqual(answers[1]);
+  },
+);
 
 test.each([
   ['text.txt', close, 3],

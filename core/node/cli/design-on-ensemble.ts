@@ -70,7 +70,7 @@ async function recordDesign(code: string, { out, ...options }: Options): Promise
       await onEnsemble(target, options, {
         sessionTimeoutMs: Math.max(...plans.map(({ plan }) => plan.sessionMs ?? 0)),
         expectedMs: real.expectedMs,
-        isIsolated: true,
+        isObserved: true,
         headerIn: () => trace.header,
         play: (run) => playDesign(real, index, { ...run, onRecord: add }),
       });

@@ -1,5 +1,4 @@
 /** An exercise's runs outside the simulator: on a real ensemble, and from a saved trace. */
-import { randomBytes } from 'node:crypto';
 import { exercises } from '../../../lessons/exercises.ts';
 import type { Exercise } from '../../../lessons/kit/exercise/exercise.ts';
 import {
@@ -53,12 +52,10 @@ function scenarioFor(program: LoadedProgram, header: TraceHeader, onError?: (err
   return exerciseScenario({ ...program, sandbox: { ...program.sandbox, runTurn } }, planOf(header), live);
 }
 
-/** Runs the first scene below a znode of its own, since the code may write to any path. @throws {ProgramError} */
+/** Runs the first scene. @throws {ProgramError} */
 export async function playOnEnsemble(program: LoadedProgram, on: string, options: Options): Promise<ExerciseRun> {
   const { exercise } = program;
-  const { servers, chroot } = readOnOption(on);
-  const target = { servers, chroot: `${chroot}/zootrope-exercise-${randomBytes(4).toString('hex')}` };
-  const trace = await onEnsemble(target, options, {
+  const trace = await onEnsemble(readOnOption(on), options, {
     sessionTimeoutMs: programSessionMs,
     headerIn: (environment) => exerciseHeader(program, calmPlan(exercise), environment),
     async play(run, fail) {

@@ -41,7 +41,7 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
     await zk.delete(path);
   }
 
-  const contenders = () => zk.getChildren(`${home}/model-gate`).catch(() => []);
+  const contenders = async () => (await below().catch(() => [])).filter((path) => path.includes('/model-gate/'));
   const isContended = () => expect.poll(async () => (await contenders()).length).toBe(8);
 
   beforeEach(async () => {
@@ -110,25 +110,49 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
     expect(stdout).toContain('Callers served: 4 of 4');
   });
 
-  test('a znode that was there before stays', async () => {
-    await zk.create(`${home}/model-gate`);
-    expect(await zootrope('run', lock, ...small, '--on', server + home)).toMatchObject({ exit: 0, stderr: '' });
-    expect(await below()).toEqual([`${home}/model-gate`]);
-  });
-
-  test('one that another client has used is kept, even when it is empty', { tags: 'long' }, async () => {
-    const { child, done } = startZootrope('run', lock, ...long, '--on', server + home);
-    await isContended();
-    await zk.delete(await zk.create(`${home}/model-gate/other-`, '', { mode: 'ephemeralSequential' }));
-    child.kill('SIGINT');
-    expect((await done).stderr).toBe(`zootrope: ${home}/model-gate was kept, because another client uses it\n`);
-    expect(await below()).toEqual([`${home}/model-gate`]);
-  });
+  test(
+    'a path that the run created is kept if another client has used it, even when it is empty',
+    { tags: 'long' },
+    async () => {
+      const { child, done } = startZootrope('run', lock, ...long, '--on', `${server}${home}/new`);
+      await isContended();
+      await zk.delete(await zk.create(`${home}/new/other-`, '', { mode: 'ephemeralSequential' }));
+      child.kill('SIGINT');
+      expect((await done).stderr).toBe(`zootrope: ${home}/new was kept, because another client uses it\n`);
+      expect(await below()).toEqual([`${home}/new`]);
+    },
+  );
 
   test('a path that is not there is created, and removed again', { tags: 'long' }, async () => {
     const on = `${server}${home}/some/where`;
     expect(await zootrope('run', lock, ...small, '--on', on)).toMatchObject({ exit: 0, stderr: '' });
     expect(await below()).toEqual([]);
+  });
+
+  describe('a real run doesn’t excuse what its simulation breaks', { tags: 'long', timeout: 120_000 }, () => {
+    const saved = (name: string, lines: string[]): string => {
+      writeFileSync(join(folder, name), lines.join('\n'));
+      return join(folder, name);
+    };
+    /** The server grants sessions of only 4 s, so only the real run has an expiry. */
+    const expiry = ['ana takes /lock, works 9 s', 'session timeout 30 s', 'when ana holds the lock: pause ana for 8 s'];
+    /** Only the simulated root has the server's own znode. */
+    const design = [
+      "const app = participant('App', { charges: 0 });",
+      'const zk = zookeeper();',
+      "at(0, app, async (me) => (me.charges = (await zk.exists('/zookeeper')) ? 2 : 1));",
+      "claim('It charges once.', () => app.charges === 1);",
+    ];
+    const lesson = ['sessionTimeoutMs=30000', 'silenceMs=10000', 'workMs=2200'].flatMap((knob) => ['--set', knob]);
+
+    test.each([
+      ['scenario', () => [saved('expiry.txt', [...expiry, 'expect ana expires'])]],
+      ['design', () => [saved('root.js', design)]],
+      ['lesson', () => ['two-holders/as-written', ...lesson]],
+    ])('in a %s', async (_kind, subject) => {
+      const { exit, stdout } = await zootrope('run', ...subject(), '--on', server + home);
+      expect([exit, stdout]).toEqual([1, expect.stringContaining('In the simulation: ')]);
+    });
   });
 
   describe('where only ana may create znodes', () => {

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import type { Environment } from '../../../lessons/kit/run.ts';
 import type { Trace, TraceHeader, TraceRecord } from '../../trace/record.ts';
 import { ensembleSandbox } from '../live/ensemble-sandbox.ts';
@@ -21,8 +20,8 @@ interface LiveSubject {
   callers?: number | undefined;
   /** About how long it takes, for the progress bar. */
   expectedMs?: number;
-  /** For a text or a design, which may name paths that are in use: it gets a chroot of its own, and an observer of that. */
-  isIsolated?: boolean;
+  /** Whether one more session records the changes to the run's znodes, as for a text or a design. */
+  isObserved?: boolean;
   headerIn(environment: Environment): TraceHeader;
   /** @param fail ends the run with an error. */
   play(run: Omit<LiveRun, 'scenario'>, fail: (error: Error) => void): Promise<Trace>;
@@ -31,11 +30,11 @@ interface LiveSubject {
 /** How many session timeouts the ensemble may be unreachable. No lesson cuts it off for that long. */
 const giveUpAfterTimeouts = 2;
 
-/** Runs on a real ensemble, and cleans up afterwards, even after an interrupt or a failure. */
+/** Runs below a new znode of a real ensemble, and cleans up afterwards, even after an interrupt or a failure. */
 export async function onEnsemble(target: ConnectString, options: Options, subject: LiveSubject): Promise<Trace> {
   const access = await readAccess(options);
   const servers = withTls(target.servers, access.tls);
-  const { sessionTimeoutMs, isIsolated } = subject;
+  const { sessionTimeoutMs, isObserved } = subject;
   await waitingFor('connecting', checkReachable(servers, sessionTimeoutMs));
   const header = subject.headerIn({
     world: 'live',
@@ -53,8 +52,7 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
     failure.abort(error);
     stop.abort();
   };
-  const chroot = isIsolated ? `${target.chroot}/zootrope-${randomUUID()}` : target.chroot;
-  const sandbox = ensembleSandbox({ servers, chroot, ownsChroot: isIsolated, ...access, denied: fail });
+  const sandbox = ensembleSandbox({ servers, chroot: target.chroot, ...access, denied: fail });
   const bar = liveProgress(subject);
   // By default, an error in a timer or an event handler would end the process before it has cleaned up.
   process.on('uncaughtException', fail);
@@ -62,7 +60,7 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
   let observer: Observer | undefined;
   try {
     await sandbox.setUp();
-    if (isIsolated) observer = await Observer.open(await sandbox.connect());
+    if (isObserved) observer = await Observer.open(await sandbox.connect());
     const run: Omit<LiveRun, 'scenario'> = {
       header,
       servers,

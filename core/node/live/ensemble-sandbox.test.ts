@@ -3,15 +3,12 @@ import { editingRelay, errorReply, type Edit } from '../../../e2e/servers/editin
 import { errors } from '../../zk/errors.ts';
 import { noPassword, noSession } from '../../zk/messages.ts';
 import { opCodes } from '../../zk/wire-codes.ts';
-import { connect } from '../client.ts';
+import { connect, type ZooKeeper } from '../client.ts';
 import { startEnsemble } from '../testing.ts';
 import { readConnectString } from '../wire/servers.ts';
 import { ensembleSandbox } from './ensemble-sandbox.ts';
 
-test.each([
-  ['deleted below a path that the run created', '/new', [], []],
-  ['reported elsewhere', '', ['lock'], [expect.stringContaining('/lock was kept, because the reply')]],
-])('a znode whose create got no reply is %s', async (_what, chroot, left, notes) => {
+test.each(['', '/new'])('a znode whose create got no reply is deleted, with the path %j', async (chroot) => {
   const zoo = await startEnsemble();
   onTestFinished(() => zoo.close());
   const zk = await connect(zoo.connectString);
@@ -38,9 +35,34 @@ test.each([
     },
     ended() {},
   });
-  await expect.poll(() => zk.exists(`${chroot}/lock`)).not.toBeNull();
-  expect(await sandbox.cleanUp()).toEqual(notes);
-  expect((await zk.getChildren('/')).sort()).toEqual([...left, 'zookeeper']);
+  const own = (await zk.getChildren(chroot || '/')).find((name) => name.startsWith('zootrope-'));
+  await expect.poll(() => zk.exists(`${chroot}/${own}/lock`)).not.toBeNull();
+  expect(await sandbox.cleanUp()).toEqual([]);
+  expect(await zk.getChildren('/')).toEqual(['zookeeper']);
+});
+
+test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
+  ['written to', (zk) => zk.setData('/new', 'mine')],
+  ['added a child to', (zk) => zk.create('/new/mine')],
+  ['set an ACL on', (zk) => zk.setAcl('/new', [{ perms: 31, scheme: 'world', id: 'anyone' }])],
+  [
+    'replaced',
+    async (zk) => {
+      for (const child of await zk.getChildren('/new')) await zk.delete(`/new/${child}`);
+      await zk.delete('/new');
+      await zk.create('/new');
+    },
+  ],
+])('a path that the run created is kept once another client has %s it', async (_what, use) => {
+  const zoo = await startEnsemble();
+  onTestFinished(() => zoo.close());
+  const zk = await connect(zoo.connectString);
+  onTestFinished(() => zk.close());
+  const sandbox = ensembleSandbox({ ...readConnectString(`${zoo.connectString}/new`), auth: [], denied() {} });
+  await sandbox.setUp();
+  await use(zk);
+  expect(await sandbox.cleanUp()).toEqual(['/new was kept, because another client uses it']);
+  expect(await zk.exists('/new')).not.toBeNull();
 });
 
 /** ZooKeeper 3.9 refuses `exists` on an unreadable znode, as every version refuses `getData`. */
@@ -69,14 +91,14 @@ test.each(['/teams/a', '/teams/a/new/run', '/teams/new'])(
     await sandbox.setUp();
     expect(await zk.exists(chroot)).not.toBeNull();
     expect(await sandbox.cleanUp()).toEqual([]);
-    expect(await zk.exists(chroot)).toEqual(before);
+    expect((await zk.exists(chroot))?.czxid).toBe(before?.czxid);
   },
 );
 
 test('the cleanup waits for a server that restarts', { tags: 'long', timeout: 30_000 }, async () => {
   const zoo = await startEnsemble();
   onTestFinished(() => zoo.close());
-  const settings = { ...readConnectString(`${zoo.connectString}/run`), ownsChroot: true, auth: [], denied() {} };
+  const settings = { ...readConnectString(`${zoo.connectString}/run`), auth: [], denied() {} };
   const sandbox = ensembleSandbox(settings);
   await sandbox.setUp();
   await zoo.fault('restart the server for 4 s');
@@ -101,5 +123,5 @@ test('the cleanup carries on after it has lost its connection during a delete', 
   expect(await sandbox.cleanUp()).toEqual([]);
   const zk = await connect(zoo.connectString);
   onTestFinished(() => zk.close());
-  expect([deletes, await zk.getChildren('/')]).toEqual([3, ['zookeeper']]);
+  expect([deletes, await zk.getChildren('/')]).toEqual([4, ['zookeeper']]);
 });

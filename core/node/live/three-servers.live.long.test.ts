@@ -82,8 +82,7 @@ describe('on three servers', needs(javaZooKeeper), () => {
   async function run(row: (typeof runs)[number]): Promise<Finding[]> {
     const { id, lesson } = row;
     const knobs = (shorter[id] ?? shorter[lesson.id] ?? []).flatMap((knob) => ['--set', knob]);
-    const on = `${hosts}/${id.replace('/', '-')}`;
-    const { exit, stdout, stderr } = await zootrope('run', id, ...knobs, '--on', on, '--json');
+    const { exit, stdout, stderr } = await zootrope('run', id, ...knobs, '--on', hosts, '--json');
     // Faults name their server, so no run means anything once a server has crashed. This throws the end of its log.
     await Promise.all(ensemble.members.map((member) => member.serving()));
     // A busy ensemble may not answer in time.

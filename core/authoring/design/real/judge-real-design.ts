@@ -1,9 +1,9 @@
 /** All that is said about a design's real run comes from its trace: by `run`, `check`, `figure` and the site alike. */
 
-import type { Comparison } from '../../../analysis/check/comparison.ts';
+import { inSimulation, type Comparison } from '../../../analysis/check/comparison.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import type { Design, DesignDiagnostic, DesignFinding, DesignGap } from '../design.ts';
+import type { Design, DesignDiagnostic, DesignFinding, DesignGap, DesignJudgement } from '../design.ts';
 import { toWeigh, weighEvidence } from '../evidence/weigh-evidence.ts';
 import { falseClaim, findingsOf, inCase, nameOf, warningsOf } from '../findings.ts';
 import { judgeDesign } from '../judge-design.ts';
@@ -39,8 +39,28 @@ export function judgeRealDesign(design: Design, trace: Trace): RealDesign {
   });
   return {
     cases,
-    ...judgement,
+    ...(finished.length === cases.length ? withSimulation(judgement, design) : judgement),
     comparison: joinComparisons(cases.map((each, index) => compareCase(each, { header, records: parts[index] ?? [] }))),
+  };
+}
+
+/** Adds what only the simulation broke. */
+function withSimulation(real: DesignJudgement, simulated: DesignJudgement): DesignJudgement {
+  const added = simulated.findings
+    .filter(({ kind, line }) => !real.findings.some((each) => each.kind === kind && each.line === line))
+    .map((finding) => ({ ...finding, message: inSimulation(finding.message) }));
+  const [first] = added;
+  if (!first) return real;
+  const claims = real.claims.map((claim, at) => {
+    const { verdict } = simulated.claims[at]!;
+    const isAdded = verdict.status === 'broken' && claim.verdict.status !== 'broken';
+    return isAdded ? { ...claim, verdict: { ...verdict, says: inSimulation(verdict.says) } } : claim;
+  });
+  return {
+    ...real,
+    claims,
+    findings: [...real.findings, ...added],
+    verdict: real.findings.length > 0 ? real.verdict : { status: 'broken', says: first.message, line: first.line },
   };
 }
 
