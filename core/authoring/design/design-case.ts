@@ -112,6 +112,19 @@ export class SandboxedCase implements DesignCase {
     }
   }
 
+  withoutFaults(): TraceRecord[] {
+    const disturbances = this.plan.disturbances.filter(({ kind }) => kind === 'runUntil' || kind === 'seed');
+    const plan = { ...this.plan, disturbances };
+    this.#turns.beginRun();
+    try {
+      return simulateDesign(plan, this.#actorsOf(plan), [], { injectsFaults: false }).records;
+    } catch (error) {
+      // A run that the author didn't write can't be a reason to refuse the design.
+      if (error instanceof ProgramError) return [];
+      throw error;
+    }
+  }
+
   #actorsFor(extra: readonly Disturbance[]): Actors {
     if (!extra.some(({ kind }) => kind === 'seed')) return this.#actors;
     return this.#actorsOf(this.#planWith(extra));

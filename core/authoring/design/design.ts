@@ -75,6 +75,8 @@ export interface DesignCase extends CaseRun {
   inspect(): InspectedCase | undefined;
   /** How the run as written goes on for a while without its `runUntil`. Undefined unless that has cut it short. */
   sequel(): DesignRun | undefined;
+  /** The records of the run as written, had none of its faults happened. */
+  withoutFaults(): TraceRecord[];
 }
 
 /** Gives a participant's fields after a record, each as `promised = 2`. It never goes back to an earlier record. */

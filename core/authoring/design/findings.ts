@@ -4,7 +4,6 @@ import { preludeMs, zookeeperId, type DesignPlan } from '../../machines/program/
 import { formatLongDuration } from '../../text/duration.ts';
 import { counted } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
-import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { codeEffects } from './code-effects.ts';
@@ -180,8 +179,6 @@ interface UncaughtError {
   text: string;
   isOwn: boolean;
   atMs: number;
-  /** Present if it is the answer of another participant's method. */
-  thrower: string | undefined;
 }
 
 export function uncaughtErrors(records: readonly TraceRecord[]): UncaughtError[] {
@@ -197,9 +194,7 @@ export function uncaughtErrors(records: readonly TraceRecord[]): UncaughtError[]
           marks
             .filter((other) => other.is === 'zk')
             .find(({ step, path }) => !isOwn && step === 'error' && mark.text.includes(path)) ?? mark;
-        const from = record.kind === 'step' && record.event.type === 'refused' && textOf(record.event, 'from');
-        const thrower = from && !isOwn ? participantOf(from) : undefined;
-        return { who: participantOf(record.actor), line, text, isOwn, atMs: record.atMs, thrower };
+        return { who: participantOf(record.actor), line, text, isOwn, atMs: record.atMs };
       });
   });
 }

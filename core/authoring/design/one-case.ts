@@ -18,7 +18,7 @@ export function oneCase(design: Design, title: string): Design | undefined {
   const applies = (message: string): boolean => !otherLeads.some((lead) => message.startsWith(lead));
   const found = {
     findings: findingsOf([chosen]),
-    gaps: gaps.filter(({ code }) => code !== 'claim-untested'),
+    gaps: gaps.filter(({ code, says }) => code !== 'claim-untested' && applies(says)),
     warnings: warnings.filter(({ message }) => applies(message)),
     evidence: evidence.filter(applies),
   };

@@ -98,20 +98,17 @@ export function hasAssertion(program: Program): boolean {
   return hasNode(program, (node) => nameOfCall(node) === 'assertion');
 }
 
-function hasNode(program: Program, isWanted: (node: AnyNode) => boolean): boolean {
-  return findNodeAt(program, undefined, undefined, (_, node) => isWanted(node)) !== undefined;
+function hasNode(root: AnyNode, isWanted: (node: AnyNode) => boolean): boolean {
+  return findNodeAt(root, undefined, undefined, (_, node) => isWanted(node)) !== undefined;
 }
 
-/** Whether this line is in the last statement of its outermost function, and in no loop. */
-export function isLastStep(program: Program, line: number): boolean {
-  const has = ({ loc }: AnyNode): boolean => loc!.start.line <= line && line <= loc!.end.line;
-  let isLast = true;
-  fullAncestor(program, (node, _, ancestors) => {
-    if (!has(node) || !ancestors.some(({ type }) => type.includes('Function'))) return;
-    const rest = node.type === 'BlockStatement' ? node.body.slice(node.body.findIndex(has) + 1) : [];
-    if (rest.length > 0 || /^(DoWhile|While|For\w*)Statement$/.test(node.type)) isLast = false;
+/** Whether some code never ran because the `await` before it never returned. */
+export function hasSkippedCode(coverage: CodeCoverage): boolean {
+  return stretchesMeantToRun(coverage).some(({ before }) => {
+    const previous = before.at(-1);
+    const has = (types: RegExp): boolean => hasNode(previous!, ({ type }) => types.test(type));
+    return previous !== undefined && has(/^Await/) && !has(/^(Return|Throw|Break|Continue)/);
   });
-  return isLast;
 }
 
 function nameOfCall(node: AnyNode): 'fault' | 'claim' | 'assertion' | undefined {

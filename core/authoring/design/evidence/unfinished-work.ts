@@ -2,7 +2,11 @@
 
 import { preludeMs } from '../../../machines/program/design-protocol.ts';
 import { formatDuration } from '../../../text/duration.ts';
-import { isLastStep } from '../../sandbox/unrun-code.ts';
+import { participantOf } from '../../../trace/participant-of.ts';
+import type { TraceRecord } from '../../../trace/record.ts';
+import { inSameFunction, isLastStep } from '../../sandbox/failed-step.ts';
+import { hasSkippedCode } from '../../sandbox/unrun-code.ts';
+import { codeEffects } from '../code-effects.ts';
 import type { ClaimResult, DesignDiagnostic, DesignRun } from '../design.ts';
 import { fieldHistory } from '../field-history.ts';
 import { nameOf, uncaughtErrors } from '../findings.ts';
@@ -12,6 +16,8 @@ import type { WrittenFault } from './written-faults.ts';
 interface RunWithSequel extends InspectedRun {
   sequel: DesignRun | undefined;
   faults: readonly WrittenFault[];
+  /** Empty unless the run has an error that nothing catches. */
+  withoutFaults: readonly TraceRecord[];
 }
 
 /** What a run lacks to show that a true claim holds. */
@@ -27,7 +33,8 @@ export interface Shortfall {
 export function unfinishedWork(source: RunWithSequel, result: ClaimResult, risk: ClaimRisk): Shortfall | undefined {
   const cutOff = cutOffWork(source, result, risk);
   if (result.claim.kind === 'bug') return cutOff;
-  return cutOff ?? failedWork(source, risk) ?? stuckWork(source.run);
+  const shortfalls = [cutOff, failedWork(source), stuckWork(source.run)];
+  return shortfalls.find((each) => each?.advice) ?? shortfalls.find(Boolean);
 }
 
 /** A claim about the end may describe just the instant at which `runUntil` stops, and a loop has to be stopped somewhere. */
@@ -69,32 +76,37 @@ function whenItTurns({ records }: DesignRun, { seq, atMs = records[seq ?? -1]?.a
   return atMs === undefined ? '' : ` at ${formatDuration(Math.round(atMs - preludeMs))}`;
 }
 
-/** ZooKeeper's ways to tell a client that another has come first. */
-const lostRaces = ['NodeExists', 'BadVersion'];
-
-/**
- * An error cuts nothing off at the last step of the work. It is the expected outcome after a fault, after a lost race, and if
- * the owner of what the claim reads refuses a call.
- */
-function failedWork({ run, faults, inspected }: RunWithSequel, risk: ClaimRisk): Shortfall | undefined {
-  if (risk.is === 'became') return undefined;
-  const error = uncaughtErrors(run.records).find(
-    ({ text, line, atMs, thrower, isOwn }) =>
-      !(inspected && isLastStep(inspected.program, line)) &&
-      (isOwn || !faults.some(({ hitMs }) => hitMs <= atMs)) &&
-      !lostRaces.includes(text) &&
-      !risk.fields.some(({ who }) => who === thrower),
+/** An error that a fault causes is part of what the fault tests. Any other may have skipped the work that would break the claim. */
+function failedWork(source: RunWithSequel): Shortfall | undefined {
+  const { run, faults, withoutFaults } = source;
+  const errors = uncaughtErrors(run.records).filter((error) => skipsWork(source, error));
+  const anyway = uncaughtErrors(withoutFaults);
+  const unprovoked = errors.find(
+    ({ who, line, atMs }) =>
+      !faults.some(({ hitMs }) => hitMs <= atMs) || anyway.some((other) => other.who === who && other.line === line),
   );
+  const error = unprovoked ?? errors.find(({ isOwn }) => isOwn);
   if (!error) return undefined;
-  const { who, line, text, isOwn, atMs } = error;
-  const name = nameOf(run.plan, who);
-  const message = `${name} gets “${text}”, which nothing catches, so the rest of its work never runs.`;
-  const isUntested = risk.is === 'guarded' && !faults.some(({ hitMs }) => hitMs <= atMs);
   return {
-    advice: isUntested ? 'Remove the cause of that error, or catch it.' : undefined,
-    reason: `${name} stops at line ${line} with “${text}”`,
-    warning: isOwn ? undefined : { line, message },
+    reason: `${nameOf(run.plan, error.who)} stops at line ${error.line} with “${error.text}”`,
+    advice: unprovoked && 'Remove the cause of that error, or catch it.',
   };
+}
+
+/** A refusal skips nothing at the last step of the work, or if another participant got through the same code, as in a race. */
+function skipsWork({ run, inspected }: RunWithSequel, { line }: { line: number }): boolean {
+  if (!inspected || hasSkippedCode(inspected)) return true;
+  if (isLastStep(inspected.program, line)) return false;
+  const failed = uncaughtErrors(run.records).map(({ who }) => who);
+  const isNear = inSameFunction(inspected.program, line);
+  return !run.records.some(
+    (record) =>
+      !failed.includes(participantOf(record.actor)) &&
+      codeEffects(record).some((effect) => {
+        const placed = effect.type === 'post' ? effect.message : effect;
+        return 'line' in placed && isNear(Number(placed.line));
+      }),
+  );
 }
 
 function stuckWork({ plan, ending, waiting, livelock }: DesignRun): Shortfall | undefined {

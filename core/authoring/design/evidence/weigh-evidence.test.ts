@@ -188,13 +188,37 @@ test('code after runUntil that exceeds a limit is no mistake', async () => {
   expect((await judged(charge, loop, "runUntil('2s');", once)).looks).toEqual(['safe']);
 });
 
-test('a fault that misses in one case costs only that case its tick', async () => {
-  const work = "const who = cases({ Busy: app, Idle: bo }); fault.pause(who, '2s');";
-  expect(await judged(charge, work, once)).toMatchObject({
-    looks: ['safe', 'plain'],
-    untested: [],
-    warnings: [expect.stringMatching('^3: In “Idle”: The pause .* hits nothing')],
+describe('every case needs its own fault to hit', () => {
+  test('so one that the fault misses is not tested', async () => {
+    const work = "const who = cases({ Busy: app, Idle: bo }); fault.pause(who, '2s');";
+    expect(await judged(charge, work, once)).toMatchObject({
+      looks: ['safe', 'plain'],
+      untested: [
+        expect.stringMatching('^3: In “Idle”: The pause .* hits nothing'),
+        '4: In “Idle”: “Once.” is true, but the pause in line 3 hits nothing.',
+      ],
+    });
   });
+
+  test.each(["claim.bug('Charged.', () => bank.charges === 1);", 'at(0, app, () => console.assert(true));'])(
+    'also if it has only %s',
+    async (claim) => {
+      const work = "const who = cases({ Busy: app, Idle: bo }); fault.pause(who, '2s');";
+      expect((await judged(charge, work, claim)).status).toBe('unknown');
+    },
+  );
+
+  test.each([
+    [once, 'holds'],
+    [`if (!isSlow) ${once}`, 'unknown'],
+  ])('unless it has no fault, and shares its claim with a case that has one: %s', async (claim, status) => {
+    const work = "const isSlow = cases({ Calm: false, Slow: true }); if (isSlow) fault.pause(app, '2s');";
+    expect((await judged(charge, work, claim)).status).toBe(status);
+  });
+});
+
+test('an error that a fault causes is part of the test', async () => {
+  expect(await judged(twice, 'fault.fail(bank, app);', once)).toMatchObject({ looks: ['safe'], untested: [] });
 });
 
 describe('zk.lock', () => {

@@ -4,6 +4,7 @@ import { preludeMs } from '../../../machines/program/design-protocol.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { capitalize, formatList } from '../../../text/sentence.ts';
 import { holdsUnless, type Verdict } from '../../../text/verdict.ts';
+import type { TraceRecord } from '../../../trace/record.ts';
 import { handlesFaults, hasAssertion, uncalledFunction, unreachedCalls } from '../../sandbox/unrun-code.ts';
 import type {
   CaseRun,
@@ -15,7 +16,7 @@ import type {
   DesignRun,
 } from '../design.ts';
 import { fieldHistory } from '../field-history.ts';
-import { idleLines, inCase, nameOf } from '../findings.ts';
+import { idleLines, inCase, nameOf, uncaughtErrors } from '../findings.ts';
 import type { InspectedCase } from '../inspect-case.ts';
 import { lockServices } from '../lock-services.ts';
 import { describeRisks, listFacts, riskOf, workSeenIn, type ClaimRisk, type InspectedRun } from './claim-risk.ts';
@@ -28,9 +29,10 @@ interface CaseToWeigh extends CaseRun {
   inspected: InspectedCase | undefined;
   /** How it goes on without its `runUntil`, if that has cut it short. */
   sequel: DesignRun | undefined;
+  withoutFaults: readonly TraceRecord[];
 }
 
-interface WeighedCase extends InspectedRun, Pick<CaseToWeigh, 'title' | 'sequel'> {
+interface WeighedCase extends InspectedRun, Pick<CaseToWeigh, 'title' | 'sequel' | 'withoutFaults'> {
   faults: WrittenFault[];
   /** The faults that hit nothing, and the starts that come after the end. */
   misses: Miss[];
@@ -53,7 +55,10 @@ interface AllCases {
 
 /** @param judged the simulated run of `source`, or a real one. */
 export function toWeigh({ title, plan, asWritten }: CaseRun, source: DesignCase): CaseToWeigh {
-  return { title, plan, asWritten, inspected: source.inspect(), sequel: source.sequel() };
+  const inspected = source.inspect();
+  const hasErrors = asWritten.claims.length > 0 && uncaughtErrors(asWritten.records).length > 0;
+  const withoutFaults = hasErrors ? source.withoutFaults() : [];
+  return { title, plan, asWritten, inspected, sequel: source.sequel(), withoutFaults };
 }
 
 /**
@@ -68,7 +73,6 @@ export function weighEvidence(given: readonly CaseToWeigh[]): Pick<DesignJudgeme
   const unreachedFaults = unreached
     .filter(({ name, line }) => name === 'fault' && !isInLateStart(cases, line))
     .map(({ line }): Miss => ({ ...neverReached('fault', line), code: 'fault-hits-nothing', isIdle: false }));
-  // A fix may well remove what a fault is aimed at, so it is enough that the fault hits in one case.
   const missed = [...cases.flatMap(({ misses }) => misses), ...unreachedFaults].filter(
     (miss) => !cases.some((each) => isTestedIn(each, miss)),
   );
@@ -76,13 +80,20 @@ export function weighEvidence(given: readonly CaseToWeigh[]): Pick<DesignJudgeme
   const warnings = cases.flatMap((each) =>
     assess(each, all).map(({ line, message }) => ({ line, message: inCase(each, message) })),
   );
-  const hasClaims =
-    cases.some(({ run }) => run.plan.claims.length > 0) || (inspected !== undefined && hasAssertion(inspected.program));
+  const hasAssertions = inspected !== undefined && hasAssertion(inspected.program);
+  const isJudged = ({ run }: WeighedCase): boolean => hasAssertions || run.plan.claims.length > 0;
+  const hasClaims = cases.some(isJudged);
   const gaps: DesignGap[] = [];
   for (const { isIdle, ...gap } of distinct(missed, ({ line }) => String(line))) {
     if (hasClaims || isIdle) gaps.push(gap);
     else warnings.push(asWarning(gap));
   }
+  for (const each of cases)
+    for (const { isIdle: _, ...miss } of each.misses.filter((own) => !missed.includes(own))) {
+      const gap = { ...miss, says: inCase(each, miss.says) };
+      if (isJudged(each)) gaps.push(gap);
+      else warnings.push(asWarning(gap));
+    }
   for (const { name, line } of unreached.filter(({ name }) => name !== 'fault')) {
     const { program } = inspected!;
     const awaitsFault = !all.hasFaults && handlesFaults(program) && uncalledFunction(program) === undefined;
@@ -107,7 +118,7 @@ function distinct<Item>(items: readonly Item[], keyOf: (item: Item) => string): 
   return items.filter((item, index) => items.findIndex((other) => keyOf(other) === keyOf(item)) === index);
 }
 
-function weighed({ title, plan, asWritten: run, inspected, sequel }: CaseToWeigh): WeighedCase {
+function weighed({ title, plan, asWritten: run, inspected, sequel, withoutFaults }: CaseToWeigh): WeighedCase {
   const ids = plan.columns.map(({ id }) => id);
   const source = { run, inspected, history: fieldHistory(run.records), workloads: workloadsOf(run.records, ids) };
   const faults = writtenFaults(run, source.workloads);
@@ -124,7 +135,15 @@ function weighed({ title, plan, asWritten: run, inspected, sequel }: CaseToWeigh
   const others = [...faults.flatMap(({ miss }) => miss ?? []), ...late];
   const misses = [...idle, ...others.map((each): Miss => ({ ...each, isIdle: false }))];
   const risks = new Map(run.claims.filter(({ holds }) => holds).map((result) => [result, riskOf(source, result)]));
-  return { ...source, title, sequel, faults, misses: distinct(misses, ({ line }) => String(line)), risks };
+  return {
+    ...source,
+    title,
+    sequel,
+    withoutFaults,
+    faults,
+    misses: distinct(misses, ({ line }) => String(line)),
+    risks,
+  };
 }
 
 /** A start that comes too late is reported, so the faults in it needn't be. */
@@ -143,33 +162,27 @@ function isTestedIn({ run, faults, misses }: WeighedCase, { line, isIdle }: Miss
 function assess(each: WeighedCase, all: AllCases): DesignDiagnostic[] {
   const { cases, missed } = all;
   const services = each.risks.size > 0 ? lockServices(each.run) : [];
-  const missedHere = each.misses.filter((miss) => !missed.includes(miss));
-  const missedEverywhere = missed.filter(
-    (miss) => each.misses.includes(miss) || cases.every(({ misses }) => !misses.includes(miss)),
-  );
-  const warnings = [
-    ...lateTruths(each),
-    ...services.map(({ line, warning }) => ({ line, message: warning })),
-    ...missedHere.map(({ line, says }) => ({ line, message: says })),
-  ];
+  // A fault that no case reaches is missing from all of them.
+  const ownMisses = [...each.misses, ...missed.filter((miss) => cases.every(({ misses }) => !misses.includes(miss)))];
+  const warnings = [...lateTruths(each), ...services.map(({ line, warning }) => ({ line, message: warning }))];
   for (const [result, risk] of each.risks) {
     const unfinished = unfinishedWork(each, result, risk);
     const shortfalls =
       result.claim.kind === 'bug'
         ? [unfinished]
         : [
-            shortfallOfMiss(each, missedEverywhere[0], 'Correct that line, or remove it.'),
+            shortfallOfMiss(each, ownMisses[0], 'Correct that line, or remove it.'),
             shortfallOfRisk(each, all, result),
             unfinished,
-            shortfallOfMiss(each, missedHere[0]),
+            shortfallOfCalm(all, result),
           ];
     const shortfall = shortfalls.find((found) => found?.advice) ?? unfinished ?? shortfalls.find(Boolean);
     result.verdict = verdictOfTrueClaim(result, shortfall);
     if (services[0]) result.reliance = services[0].remark;
     if (shortfall?.warning && !shortfall.advice) warnings.push(shortfall.warning);
   }
-  if (missedEverywhere.length > 0 && each.run.claims.every(({ claim }) => claim.kind === 'bug'))
-    each.run.missedFaults = missedEverywhere.map((miss) => `Not tested: ${shortfallOfMiss(each, miss)!.reason}.`);
+  if (ownMisses.length > 0 && each.run.claims.every(({ claim }) => claim.kind === 'bug'))
+    each.run.missedFaults = ownMisses.map((miss) => `Not tested: ${shortfallOfMiss(each, miss)!.reason}.`);
   return warnings;
 }
 
@@ -185,6 +198,17 @@ function shortfallOfMiss({ faults }: WeighedCase, miss: Miss | undefined, advice
   const fault = faults.find(({ line }) => line === miss.line);
   const reason = fault ? `the ${fault.noun} in line ${miss.line} hits nothing` : `line ${miss.line} never runs`;
   return { reason, advice };
+}
+
+/** A case without a fault only sets the scene for those with one, unless one of them makes the same claim. */
+function shortfallOfCalm({ cases }: AllCases, { claim }: ClaimResult): Shortfall | undefined {
+  const faulted = cases.filter(({ faults }) => faults.length > 0);
+  const isShared = faulted.some(({ run }) => run.plan.claims.some(({ text }) => text === claim.text));
+  if (faulted.length === 0 || isShared) return undefined;
+  return {
+    reason: `no fault happens in this case, as one does in “${faulted[0]!.title}”`,
+    advice: 'Give this case a fault too, or remove its claim.',
+  };
 }
 
 /** A fix may well keep a claim from any risk, so it is enough that one case puts it at risk. */
