@@ -11,5 +11,6 @@ export function noteFor({ line, message, suggestion }: Omit<Diagnostic, 'code'>)
 /** Logs a text's warnings. @throws with its first diagnostic. */
 export function reportProblems({ script, diagnostics: [diagnostic] }: TextRun): void {
   if (diagnostic) throw noteFor(diagnostic);
-  for (const { line, says } of script.warnings ?? []) console.warn(`zootrope-figure: line ${line}: ${says}`);
+  for (const { line, says } of [...(script.warnings ?? []), ...(script.ambiguities ?? [])])
+    console.warn(`zootrope-figure: line ${line}: ${says}`);
 }

@@ -64,10 +64,10 @@ test.each([
   expect(traceOf(written)).toBe(traceOf('ana and bo take /lock, write the report'));
 });
 
-test('0:20 still counts from the start, with a warning if it could be a time of day', () => {
+test('0:20 still counts from the start, but is ambiguous if it could be a time of day', () => {
   const { script } = parse('starts at 00:01\nana takes /lock\n0:20: kill ana\n0:02: kill ana');
   expect(script.faults.map(({ when }) => when)).toEqual([{ atMs: 20_000 }, { atMs: 2000 }]);
-  expect(script.warnings).toMatchObject([{ line: 4 }]);
+  expect(script.ambiguities).toMatchObject([{ line: 4 }]);
 });
 
 test.each([

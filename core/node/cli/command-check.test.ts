@@ -182,15 +182,32 @@ test.each([
   expect(await check(page)).toMatchObject({ exit: 0, stderr: '' });
 });
 
+const comma = 'ana takes /lock, works 1,500 s, writes the log';
+
 test.each([
-  ['check', 'comma.md', 2],
-  ['figure', 'comma.md', 2],
-  ['run', 'comma.txt', 1],
-])('%s %s reads 1,500 s as 1.5 s, with a warning', async (command, name, line) => {
-  const text = 'ana takes /lock, works 1,500 s, writes the log\nexpect ana writes before 2 s';
-  expect(await callZootrope(command, saved(name, name.endsWith('.md') ? fence(text) : text))).toMatchObject({
+  ['check', 'comma.md', 2, '\nexpect ana writes before 2 s'],
+  ['check', 'comma.md', 2, ''],
+  ['run', 'comma.txt', 1, '\nexpect ana writes before 2 s'],
+  ['run', 'comma.txt', 1, ''],
+])('%s %s doesn’t guess what 1,500 s means: %j %j', async (command, name, line, expectation) => {
+  const text = comma + expectation;
+  const { exit, stdout } = await callZootrope(command, saved(name, name.endsWith('.md') ? fence(text) : text));
+  const says = `${name}:${line}: ? Not tested. “1,500 s” could mean two things. Write “1.5 s” or “1500 s”.`;
+  expect([exit, stdout]).toEqual([1, expect.stringContaining(says)]);
+});
+
+test('a stored figure with an ambiguous number is still drawn', async () => {
+  expect(await callZootrope('figure', saved('comma.md', fence(comma)))).toMatchObject({
     exit: 0,
-    stderr: expect.stringContaining(`${name}:${line}: warning: “1,500 s” is read as 1.5 s.`),
+    stdout: expect.stringContaining('<svg'),
+    stderr: expect.stringContaining('could mean two things'),
+  });
+});
+
+test('a fault with an ambiguous number is refused', async () => {
+  expect(await callZootrope('run', 'two-holders', '--decide', '2 s: pause ana for 20.000 ms')).toMatchObject({
+    exit: 2,
+    stderr: 'zootrope: --decide: “20.000 ms” could mean two things. Write “20 ms” or “20000 ms”\n',
   });
 });
 

@@ -42,6 +42,7 @@ export interface Untested extends Gap {
 }
 
 const usualAdvice = {
+  'ambiguous-number': 'Write the number in a way that has one meaning.',
   'fault-hits-nothing': 'Move the fault to a time when its target is busy, or remove it.',
   'fault-never-comes': 'Tie the fault to an event that happens, or give it a time.',
   'cut-short': 'Use shorter times or fewer calls.',
@@ -70,6 +71,11 @@ export interface Coverage {
 export function coverageOf(played: JudgedScript): Coverage {
   const { script, run, setup, judged = [], cut } = played;
   if (!run || !setup) return { untested: [], undecided: [], caveats: [] };
+  // The run rests on a guess, so nothing that it shows counts.
+  if (script.ambiguities) {
+    const untested = script.ambiguities.map(({ line, says, advice }) => gapAt(line, 'ambiguous-number', says, advice));
+    return { untested, undecided: script.expects.map(({ line }) => line), caveats: [] };
+  }
   const missed = [...missedFaults(played, run, setup), ...unmetChanges(script, run, setup)];
   const open = script.expects.flatMap(({ line, claim }, at): Untested[] => {
     const { holds, isWitnessed, isVacuous, says, unknown, cut: own = cut } = judged[at]!;

@@ -34,14 +34,15 @@ interface Remark extends Pick<TextHeadline, 'says' | 'offer'> {
 
 const byLuck = 'Only by luck.';
 
-const faultCodes: readonly Untested['code'][] = ['fault-hits-nothing', 'fault-never-comes'];
+/** With one of these gaps, the run isn't the one that the text describes. */
+const wholeRunCodes: readonly Untested['code'][] = ['ambiguous-number', 'fault-hits-nothing', 'fault-never-comes'];
 
-/** @returns a verdict for each `expect`, in order. After a fault that missed, none holds: the run isn't the one that the text describes. */
+/** @returns a verdict for each `expect`, in order. After a fault that missed, none holds. */
 export function expectationVerdicts(played: JudgedScript, coverage = coverageOf(played)): Verdict[] {
   const { untested, undecided, caveats } = coverage;
   return (played.judged ?? []).map(({ line, holds, says, hasWarning }): Verdict => {
     if (!holds && !undecided.includes(line)) return { status: 'broken', says, line };
-    const gaps = untested.filter((gap) => gap.line === line || faultCodes.includes(gap.code));
+    const gaps = untested.filter((gap) => gap.line === line || wholeRunCodes.includes(gap.code));
     const own = caveats.filter((caveat) => caveat.line === line && caveat.code === 'not-at-risk');
     const remarks = [...(hasWarning ? ['That is true only technically.'] : []), ...own.map((caveat) => caveat.says)];
     return holdsUnless(gaps, says, remarks);
@@ -63,7 +64,8 @@ export function headlineOf(played: JudgedScript, coverage = coverageOf(played)):
     return { verdict, ...answer(isClose ? 'Not quite.' : 'Not true.', verdict.says, close()) };
   }
   // An illustration may have a fault that misses. But one whose fault never comes states an event that doesn't happen.
-  if (gap && (verdict || idle.length > 0)) return { verdict: notTested(gap, ...gaps), ...untestedAnswer(gap) };
+  if (gap && (verdict || idle.length > 0 || played.script.ambiguities))
+    return { verdict: notTested(gap, ...gaps), ...untestedAnswer(gap) };
   if (gap && !worstCounted(run, setup)) return untestedAnswer(gap);
   const caveats = coverage.caveats.map(({ says }) => says);
   // The headline must not hide this, with or without an expectation.

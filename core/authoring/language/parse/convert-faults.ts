@@ -1,4 +1,5 @@
 /** A parsed fault as a sentence, a map or a decision. A text's first figure needs none of these, and so doesn't load them. */
+import { refuseAmbiguity } from './ambiguity.ts';
 import { parseFaultSentence, type FaultSentence } from './faults.ts';
 import { formatTimeOfDay } from '../../../text/duration.ts';
 import { typedName } from './spellings.ts';
@@ -60,6 +61,7 @@ export function findMappedFault<Line extends { fault: FaultSentence }>(
  * @throws {RangeError} with a one-line message.
  */
 export function decisionsInSentence(text: string, servers: readonly string[]): string[] {
+  refuseAmbiguity(text);
   const tokens = tokenize(text.replaceAll('’', "'"));
   const colon = tokens.findIndex((token) => token.text === ':');
   const fault = parseFaultSentence(tokens.slice(colon + 1));

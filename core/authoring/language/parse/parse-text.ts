@@ -1,3 +1,4 @@
+import { ambiguityOf } from './ambiguity.ts';
 import { sinceStart, startIn } from './clock.ts';
 import { spellingsIn, ignoredQuoteWarnings } from './spellings.ts';
 import { isNote } from './quotes.ts';
@@ -11,7 +12,7 @@ import { parseSentence, parseSubjects } from './parse-sentence.ts';
 import type { Declaration, Expectation, LineWarning, ScheduledFault, Script } from './script.ts';
 import { findHost, hostNamed } from './services.ts';
 import { settingForms, type Settings } from './settings.ts';
-import { normalizedLines, sourceText, splitSentences, tokenize, type SourceSentence, type Token } from './tokens.ts';
+import { normalizedLines, splitSentences, tokenize, type SourceSentence, type Token } from './tokens.ts';
 
 /** The first stage of the pipeline. The script has the sentences that parse, and each of the others has a diagnostic. */
 export function parseText(text: string): { script: Script; diagnostics: Diagnostic[] } {
@@ -81,8 +82,8 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
     return clock ? sinceStart(clock, start?.value, start?.date) : time.value;
   });
   for (const token of tokenize(text).slice(0, 'note' in sentence ? 3 : undefined)) {
-    const says = ambiguityOf(token, sourceText(text, [token]), start?.value);
-    if (says !== undefined) warn(script, { line, code: 'ambiguous-number', says });
+    const ambiguity = ambiguityOf(token, text, start?.value);
+    if (ambiguity) script.ambiguities = [...(script.ambiguities ?? []), { line, ...ambiguity }];
   }
   if ('note' in sentence) {
     if (script.notes?.length === limits.notes)
@@ -110,13 +111,6 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
 
 function warn(script: Script, warning: LineWarning): void {
   script.warnings = [...(script.warnings ?? []), warning];
-}
-
-function ambiguityOf(token: Token, written: string, clockMs = Infinity): string | undefined {
-  const reading = `“${written}” is read as ${token.text}`;
-  if (token.isAmbiguous) return `${reading}. Write “${token.text}” or “${written.replace(/[.,]/, '')}”.`;
-  const mayBeHours = /^0:\d\d$/.test(written) && Math.abs(60 * token.value - clockMs) <= limits.runMs;
-  return mayBeHours ? `${reading}. For a time of day, write “${written}:00”.` : undefined;
 }
 
 /** `the job runs for 2 min` is about all participants, and declares none. */

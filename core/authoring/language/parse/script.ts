@@ -18,6 +18,8 @@ export interface Script {
   /** By id, the names that aren't plain lower-case words. Everything else in a script has only ids. */
   spellings?: ReadonlyMap<string, Spelling>;
   warnings?: readonly LineWarning[];
+  /** Numbers that could mean two things. A stored text with one must still be drawn, so it runs, but gets no verdict. */
+  ambiguities?: readonly { line: number; says: string; advice: string }[];
 }
 
 /** The author's remark on an instant. It is shown, and has no effect on the run. */
@@ -37,13 +39,11 @@ export interface Spelling {
 export interface LineWarning {
   line: number;
   code:
-    | 'ambiguous-number'
     | 'ambiguous-name'
     | 'stale-verdict'
     | 'stale-picture'
     | 'unknown-attribute'
     | 'depends-on-seed'
-    | 'few-seeds'
     | 'not-at-risk'
     | 'depends-on-library';
   says: string;

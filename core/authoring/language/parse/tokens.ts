@@ -72,8 +72,8 @@ export interface Token {
   isQuoted?: boolean;
   /** Milliseconds of a time or since midnight, the number, or a percentage. */
   value: number;
-  /** Its comma or point was read as a decimal sign, but could separate thousands. */
-  isAmbiguous?: boolean;
+  /** Its comma was read as a decimal sign, but could separate thousands. */
+  hasUnclearComma?: boolean;
   /** The date before a time of day, as written. */
   date?: string | undefined;
   /** For `14:03`, which is minutes and seconds unless the text has a start: its reading as a time of day. */
@@ -180,12 +180,12 @@ export const isStart = (sentence: string): boolean => /^starts? +at\b/i.test(sen
 
 const thousands = /^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
 
-/** A comma separates thousands in `15,000 ms`, and decimals in `4,5 s`. `1,500 s` and `1.500 ms` could be either. */
+/** A comma separates thousands in `15,000 ms`, and decimals in `4,5 s`. `1,500 s` could be either. */
 function measure(kind: 'time' | 'share', digits: string, unit: string, factor: number): Omit<Token, 'from' | 'to'> {
-  const isAmbiguous = (unit === 'ms' ? /^[1-9]\d{0,2}\.\d\d0$/ : /^[1-9]\d{0,2},\d{3}$/).test(digits);
-  const isGrouped = !isAmbiguous && thousands.test(digits);
+  const hasUnclearComma = unit !== 'ms' && /^[1-9]\d{0,2},\d{3}$/.test(digits);
+  const isGrouped = !hasUnclearComma && thousands.test(digits);
   const value = Number(isGrouped ? digits.replaceAll(',', '') : digits.replace(',', '.'));
-  return { kind, text: `${value} ${unit}`, value: value * factor, ...(isAmbiguous && { isAmbiguous }) };
+  return { kind, text: `${value} ${unit}`, value: value * factor, ...(hasUnclearComma && { hasUnclearComma }) };
 }
 
 function wordTokens(written: string, range: Pick<Token, 'from' | 'to'>): Token[] {
