@@ -4,7 +4,7 @@ import { loadEditor, textOf } from './editor.ts';
 
 export const field = (page: Page) => page.getByRole('textbox', { name: 'Your scenario' });
 export const verdict = (page: Page) => page.locator('.saying').getByRole('heading');
-/** While the reader types, the previous verdict stays on screen, in grey. It may have the same words as the next one. */
+/** After an edit, the previous verdict stays for a moment, in grey. It may have the same words as the next one. */
 export const currentVerdict = (page: Page) => page.locator('.saying:not(.old)').getByRole('heading');
 export const late = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
 

@@ -1,40 +1,39 @@
-<!-- Renames the current branch. -->
+<!-- Renames the current branch as the reader types, so that neither Back nor a reload loses the name. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
 
   const { name, onrename }: { name: string; onrename: (name: string) => void } = $props();
-  let isOpen = $state(false);
+  /** The name that Escape brings back. Undefined while the field is closed. */
+  let before = $state<string>();
   let button = $state<HTMLElement>();
 
   function focused(input: HTMLInputElement): void {
     input.focus();
     input.select();
   }
-  function close(text: string): void {
-    if (isOpen) onrename(text);
-    isOpen = false;
-  }
-  async function onkeydown(event: KeyboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
+  async function onkeydown(event: KeyboardEvent): Promise<void> {
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
-    close(event.key === 'Enter' ? event.currentTarget.value : name);
+    if (event.key === 'Escape') onrename(before!);
+    before = undefined;
     await tick();
     button?.focus();
   }
 </script>
 
-{#if isOpen}
+{#if before !== undefined}
   <input
     class="boxed"
     aria-label="Name of this run"
-    value={name}
+    value={before}
     maxlength="80"
     {@attach focused}
-    onblur={(event) => close(event.currentTarget.value)}
+    oninput={({ currentTarget }) => onrename(currentTarget.value)}
+    onblur={() => untrack(() => (before = undefined))}
     {onkeydown}
   />
 {:else}
-  <button type="button" class="quiet" bind:this={button} onclick={() => (isOpen = true)}>Name this run</button>
+  <button type="button" class="quiet" bind:this={button} onclick={() => (before = name)}>Name this run</button>
 {/if}
 
 <style>

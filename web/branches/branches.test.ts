@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import {
   sharedPrefix,
   type Branch,
-  idOf,
   parentBranch,
   readBranches,
   renameBranch,
@@ -13,6 +12,7 @@ import {
 const branch = (...decisions: string[]): Branch => ({
   decisions,
   name: decisions.at(-1) ?? 'the run',
+  isUnnamed: true,
 });
 const [run, drop, both] = [branch(), branch('drop:5'), branch('drop:5', 'kill:ana@9')];
 const names = (branches: readonly Branch[]) => branches.map(({ name }) => name);
@@ -23,15 +23,22 @@ test('a branch hangs on the longest that begins like it', () => {
   expect(parentBranch([run], [])).toBeUndefined();
 });
 
-test('a branch that is seen again keeps its name, and a name that says nothing is none', () => {
-  const named = renameBranch([run, drop], idOf(drop.decisions), ' the lost call ');
+test('a branch that is seen again keeps its name, and an empty name brings back the page’s', () => {
+  const named = renameBranch([run, drop], drop, ' the lost call ');
   expect(names(withBranch(named, drop))).toEqual(['the run', 'the lost call']);
-  expect(renameBranch(named, 'drop:5', '  ')).toEqual(named);
+  expect(renameBranch(named, drop, '  ')).toEqual([run, drop]);
 });
 
 test('a branch can be removed, the run cannot, and what was made of the branch stays', () => {
-  expect(names(withoutBranch([run, drop, both], 'drop:5'))).toEqual(['the run', 'kill:ana@9']);
-  expect(withoutBranch([run], '')).toEqual([run]);
+  expect(names(withoutBranch([run, drop, both], drop))).toEqual(['the run', 'kill:ana@9']);
+  expect(withoutBranch([run], run)).toEqual([run]);
+});
+
+test('a branch that the reader has named is never removed, nor is one that may have been named in 0.9.0', () => {
+  const named = renameBranch([run, drop], drop, 'the lost call');
+  expect(withoutBranch(named, drop)).toEqual(named);
+  const stored = readBranches('[{"decisions":["drop:5"],"name":"Mine"},{"decisions":["drop:6"],"name":"drop:6"}]', run);
+  expect(names(withoutBranch(withoutBranch(stored, drop), branch('drop:6')))).toEqual(['the run', 'Mine']);
 });
 
 test('no branch is dropped, however many there are', () => {

@@ -41,7 +41,7 @@ export function createRuns(visit: ExploreState) {
     const above = parentBranch(branches.all, made)?.decisions.length ?? 0;
     const flights = visit.found?.index.flights;
     const name = flights ? describeDecisions(run.decisions.slice(above), { lesson: run.lesson, flights }) : '';
-    return { decisions: made, name };
+    return { decisions: made, name, isUnnamed: true };
   });
   const all = $derived(visit.found ? withBranch(branches.all, current) : branches.all);
 
@@ -85,17 +85,17 @@ export function createRuns(visit: ExploreState) {
       return branches.isUnsaved;
     },
     rename: (name: string) => branches.rename(current, name),
-    /** Undoes the last decision and deletes its branch; if there is none, goes back to the lesson's run. */
+    /** Undoes the last decision, and deletes its branch unless the reader has named it. Without a decision, it goes back to the lesson's run. */
     undo(): void {
       const { atMs } = visit.cursor;
       if (made.length === 0) return describeChanges(run).length > 0 ? visit.go(usual) : undefined;
       const decisions = run.decisions.slice(0, parent.length);
-      branches.remove(idOf(made));
+      branches.remove(current);
       visit.go({ ...run, decisions, beside: null, atMs });
     },
     /** Moves the end of the branch's last fault. */
     resize(toMs: number): void {
-      if (!visit.drag.isActive) branches.remove(idOf(made));
+      if (!visit.drag.isActive) branches.remove(current);
       visit.drag.move({ ...run, decisions: endingAt(run.decisions, toMs), atMs: null });
     },
   };

@@ -3,7 +3,7 @@
  * other. The value is the draft's time, a newline and its text.
  */
 import { readStored, removeStored } from '../storage/storage.ts';
-import { readWork, unsavedKeys, workKeys, writeWork } from './own-work.ts';
+import { OwnWork } from './own-work.ts';
 
 export interface EditorDraft {
   id: string;
@@ -12,27 +12,28 @@ export interface EditorDraft {
 }
 
 export class Drafts {
-  readonly #prefix: string;
+  readonly #work: OwnWork;
 
   /** @param editor begins the keys, so it is a stored name. */
   constructor(editor: string) {
-    this.#prefix = `${editor}:`;
+    this.#work = new OwnWork(`${editor}:`, (value) => /\n\s*\S/.test(value));
   }
 
   /** Whether the browser's storage has refused a draft. */
   get hasUnsaved(): boolean {
-    return unsavedKeys(this.#prefix).length > 0;
+    return this.#work.hasUnsaved;
   }
 
   read(id: string): EditorDraft | undefined {
-    const [, time, text] = /^(\d{1,15})\n(.*)$/s.exec(readWork(this.#prefix + id) ?? '') ?? [];
+    const [, time, text] = /^(\d{1,15})\n(.*)$/s.exec(this.#work.read(id) ?? '') ?? [];
     return text === undefined ? undefined : { id, savedMs: Number(time), text };
   }
 
   /** @returns the latest first. An emptied draft is left out, unless it is the open one. */
   list(openId?: string): EditorDraft[] {
-    return workKeys(this.#prefix)
-      .flatMap((key) => this.read(key.slice(this.#prefix.length)) ?? [])
+    return this.#work
+      .ids()
+      .flatMap((id) => this.read(id) ?? [])
       .filter(({ id, text }) => id === openId || text.trim() !== '')
       .sort((a, b) => b.savedMs - a.savedMs);
   }
@@ -43,10 +44,15 @@ export class Drafts {
 
   /** Replaces the earlier version, unless another tab has changed that since. Without one, it starts a new draft. */
   save(text: string, earlier?: EditorDraft): EditorDraft {
-    const isUnchanged = earlier !== undefined && this.read(earlier.id)?.text === earlier.text;
-    const draft = this.#write({ id: isUnchanged ? earlier.id : newId(), savedMs: Date.now(), text });
-    if (this.hasUnsaved) addEventListener('beforeunload', this.#askBeforeLeaving);
-    return draft;
+    const isUnchanged = earlier !== undefined && this.#holds(earlier);
+    const isOvertaken = isUnchanged && this.#work.isOvertaken(earlier.id);
+    if (isOvertaken) this.#work.remove(earlier.id);
+    return this.#write({ id: isUnchanged && !isOvertaken ? earlier.id : newId(), savedMs: Date.now(), text });
+  }
+
+  /** Deletes a draft, unless another tab has changed it since. */
+  remove(draft: EditorDraft): void {
+    if (this.#holds(draft)) this.#work.remove(draft.id);
   }
 
   /**
@@ -63,21 +69,14 @@ export class Drafts {
     if (!this.hasUnsaved) removeStored(key);
   }
 
-  #write(draft: EditorDraft): EditorDraft {
-    writeWork(this.#prefix + draft.id, `${draft.savedMs}\n${draft.text}`);
-    return draft;
+  #holds({ id, text }: EditorDraft): boolean {
+    return this.read(id)?.text === text;
   }
 
-  readonly #askBeforeLeaving = (event: Event): void => {
-    if (this.hasUnsaved) event.preventDefault();
-  };
+  #write(draft: EditorDraft): EditorDraft {
+    this.#work.write(draft.id, `${draft.savedMs}\n${draft.text}`);
+    return draft;
+  }
 }
 
 const newId = (): string => Math.random().toString(36).slice(2);
-
-const times = new Intl.DateTimeFormat('en', { month: 'short', day: 'numeric', hour: 'numeric', minute: 'numeric' });
-
-/** Names a draft in a list, where its time tells it from others with the same title. */
-export function labelOf({ savedMs }: EditorDraft, title: string): string {
-  return `${title} (${times.format(savedMs)})`;
-}

@@ -11,6 +11,7 @@
   import { flushSync, untrack } from 'svelte';
   import { on } from 'svelte/events';
   import type { EditorProblem } from './problem.ts';
+  import { isWholesale, type TextEdit } from './text-edit.ts';
   import type * as View from './view.ts';
 
   interface Props {
@@ -34,12 +35,8 @@
     indents?: boolean;
     /** Set once CodeMirror has taken over. */
     view?: EditorView | undefined;
-    /**
-     * Without it, the text is read-only. The textarea passes only the text.
-     *
-     * @param isReplacement Undo or Redo has crossed a change that the page made, so the text may belong to another draft.
-     */
-    oninput?: ((text: string, update?: ViewUpdate, isReplacement?: boolean) => void) | undefined;
+    /** Without it, the text is read-only. */
+    oninput?: ((text: string, edit: TextEdit) => void) | undefined;
     /** Called for Ctrl+Enter. */
     onrun?: (() => void) | undefined;
   }
@@ -70,6 +67,8 @@
   /** The texts before and after each change that the page made to the textarea. */
   const earlier = [untrack(() => text)];
   let typed = earlier[0]!;
+  /** How much of the textarea was selected before its latest edit. */
+  let selectedCharacters = 0;
 
   const canIndent = $derived(indents && oninput !== undefined && loaded !== undefined);
   const attributes = $derived({
@@ -119,7 +118,7 @@
       extensions,
       isReadOnly: !oninput,
       takesTab: () => canIndent && isEditing,
-      onedit: (update, isReplacement) => edit(update.state.doc.toString(), update, isReplacement),
+      onedit: editView,
       onrun: () => onrun?.(),
     });
     commands.setAttributes(created, attributes);
@@ -134,10 +133,23 @@
     flushSync();
   }
 
-  function edit(next: string, update?: ViewUpdate, isReplacement?: boolean): void {
+  function editField(next: string): void {
+    edit(next, { isWholesale: isWholesale(typed, next, selectedCharacters) });
+  }
+
+  function editView(update: ViewUpdate, crossesPageChange: boolean): void {
+    const { startState, state } = update;
+    const { from, to } = startState.selection.main;
+    // A selection that is still there was indented or moved, and not overwritten.
+    const overwritten = state.selection.main.empty ? to - from : 0;
+    const next = state.doc.toString();
+    edit(next, { update, crossesPageChange, isWholesale: isWholesale(startState.doc.toString(), next, overwritten) });
+  }
+
+  function edit(next: string, how: TextEdit): void {
     typed = next;
     isEditing = true;
-    oninput?.(next, update, isReplacement);
+    oninput?.(next, how);
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -178,7 +190,7 @@
       <div aria-hidden="true">{`${text || (placeholder ?? '')}\n`}</div>
       <textarea
         bind:this={field}
-        bind:value={() => text, edit}
+        bind:value={() => text, editField}
         {placeholder}
         readonly={!oninput}
         spellcheck="false"
@@ -187,6 +199,7 @@
         {...{ autocorrect: 'off' }}
         {...attributes}
         onfocus={load}
+        onbeforeinput={() => (selectedCharacters = field!.selectionEnd - field!.selectionStart)}
         oncompositionstart={() => (isComposing = true)}
         oncompositionend={() => (isComposing = false)}></textarea>
     </div>

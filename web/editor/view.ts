@@ -12,7 +12,6 @@ import {
 import { type Diagnostic, diagnosticCount, nextDiagnostic, setDiagnostics } from '@codemirror/lint';
 import {
   Annotation,
-  type ChangeSpec,
   Compartment,
   EditorState,
   type Extension,
@@ -23,6 +22,7 @@ import {
 } from '@codemirror/state';
 import { EditorView, keymap, type ViewUpdate } from '@codemirror/view';
 import type { EditorProblem } from './problem.ts';
+import { changeBetween } from './text-edit.ts';
 import { theme } from './theme.ts';
 
 interface ViewOptions {
@@ -32,7 +32,7 @@ interface ViewOptions {
   isReadOnly: boolean;
   takesTab: () => boolean;
   /** Not called for `setText`. */
-  onedit: (update: ViewUpdate, isReplacement: boolean) => void;
+  onedit: (update: ViewUpdate, crossesPageChange: boolean) => void;
   onrun: () => void;
 }
 
@@ -69,8 +69,8 @@ export function createView(parent: HTMLElement, options: ViewOptions): EditorVie
       theme,
       EditorView.updateListener.of((update) => {
         const edits = update.transactions.filter((each) => each.docChanged && !each.annotation(fromPage));
-        const isReplacement = edits.some(({ effects }) => effects.some((effect) => effect.is(replaced)));
-        if (edits.length > 0) onedit(update, isReplacement);
+        const crossesPageChange = edits.some(({ effects }) => effects.some((effect) => effect.is(replaced)));
+        if (edits.length > 0) onedit(update, crossesPageChange);
       }),
     ],
   });
@@ -104,19 +104,11 @@ function indent(view: EditorView): boolean {
 
 function replacement(state: EditorState, text: string): TransactionSpec {
   return {
+    // The caret and the scroll position stay where they are.
     changes: changeBetween(state.doc.toString(), state.toText(text).toString()),
     effects: replaced.of(null),
     annotations: [fromPage.of(true), isolateHistory.of('full')],
   };
-}
-
-/** Leaves the common start and end alone, so that the caret and the scroll position stay where they are. */
-function changeBetween(before: string, after: string): ChangeSpec {
-  const shorter = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
-  while (start < shorter && before[start] === after[start]) start++;
-  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
-  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
 }
 
 function diagnosticOf({ line, message, columns }: EditorProblem, doc: Text): Diagnostic {

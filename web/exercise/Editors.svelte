@@ -44,7 +44,7 @@
       marks={marks.filter((mark) => mark.part === part)}
       pointers={part === 'code' ? pointers : []}
       {vocabulary}
-      oninput={(text, isReplacement) => attempts.type(part, text, isReplacement)}
+      oninput={(text, edit) => attempts.type(part, text, edit)}
       {onrun}
     />
   {/each}

@@ -2,6 +2,7 @@ import { capitalize } from '../../core/text/sentence.ts';
 import type { ProgramSource } from '../../core/trace/record.ts';
 import type { DraggedAttack } from '../../lessons/kit/exercise/attack.ts';
 import type { ExerciseVerdict } from '../../lessons/kit/exercise/judge.ts';
+import type { TextEdit } from '../editor/text-edit.ts';
 import { BeatPlayer } from '../player/beat-player.svelte.ts';
 import { idleStatus } from '../player/beat-source.ts';
 import type { OptionStatus } from '../player/beat-source.ts';
@@ -88,11 +89,11 @@ export class CodeAttempts {
     this.#show(version, version === this.start || this.#seen.includes(version) ? 'rest' : 'play');
   }
 
-  /** @param isReplacement Undo or Redo has brought back other code, which must not overwrite the open draft. */
-  type(part: keyof ProgramSource, text: string, isReplacement: boolean): void {
+  type(part: keyof ProgramSource, text: string, { isWholesale, crossesPageChange }: TextEdit): void {
     this.#leave();
     this.engine.preload(this.prepared.task.id);
-    if (isReplacement) this.draft.replace({ ...this.draft.source, [part]: text });
+    // Other code must not overwrite the open draft.
+    if (isWholesale || crossesPageChange) this.draft.replace({ ...this.draft.source, [part]: text });
     else this.draft.type(part, text);
     this.#show(this.current, 'rest');
   }

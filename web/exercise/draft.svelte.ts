@@ -1,6 +1,7 @@
 import type { ProgramSource } from '../../core/trace/record.ts';
 import type { ExerciseTask } from '../../lessons/kit/exercise/exercise.ts';
-import { type EditorDraft, Drafts } from '../drafts/drafts.ts';
+import { Drafts } from '../drafts/drafts.ts';
+import { OpenDraft } from '../drafts/open-draft.ts';
 import { readInTab, writeInTab } from '../storage/storage.ts';
 import { preparedSources } from './outcome.ts';
 
@@ -14,7 +15,7 @@ export function decodeSource(text: string, start: ProgramSource): ProgramSource 
   return code === undefined ? undefined : { code, ...(start.store !== undefined && { store }) };
 }
 
-/** The code in an exercise's editors. A press or a link never overwrites typed code, which stays a draft. */
+/** The code in an exercise's editors. A press, a link or a paste over all of it never overwrites typed code, which stays a draft. */
 export function createDraft(task: ExerciseTask) {
   const key = `code:${task.id}`;
   const drafts = new Drafts(key);
@@ -26,7 +27,8 @@ export function createDraft(task: ExerciseTask) {
 
   const opened = sourceIn(readInTab(key) ?? drafts.list()[0]?.text);
   let source = $state.raw(opened);
-  let draft = $state.raw(draftOf(opened));
+  const openDraft = new OpenDraft(drafts, '');
+  openDraft.open(encodeSource(opened), draftOf(opened));
   const preparedAt = $derived(indexOf(source));
   const canRestore = $derived.by(() => {
     // Storage isn't reactive, so this must depend on the source even while there is no draft.
@@ -34,8 +36,8 @@ export function createDraft(task: ExerciseTask) {
     return ownDrafts().some(({ text }) => !isSameSource(sourceIn(text), shown));
   });
 
-  function show(next: ProgramSource, savedAs: EditorDraft | undefined): void {
-    [source, draft] = [next, savedAs];
+  function show(next: ProgramSource): void {
+    source = next;
     writeInTab(key, encodeSource(next));
   }
 
@@ -55,18 +57,23 @@ export function createDraft(task: ExerciseTask) {
     },
     type(part: keyof ProgramSource, text: string): void {
       const next = { ...source, [part]: text };
-      show(next, drafts.save(encodeSource(next), draft));
+      openDraft.edit(encodeSource(next), false);
+      show(next);
     },
     replace(next: ProgramSource): void {
+      openDraft.open(encodeSource(next), draftOf(next));
       // Saving a draft again makes it the latest, which is the first to be restored.
-      show(next, indexOf(next) < 0 ? drafts.save(encodeSource(next), draftOf(next)) : undefined);
+      if (indexOf(next) < 0) openDraft.save();
+      show(next);
     },
     /** Goes through the drafts from the latest to the oldest, and then starts again. */
     restore(): void {
       const all = ownDrafts();
-      const after = all.findIndex(({ id }) => id === draft?.id) + 1;
+      const after = all.findIndex(({ id }) => id === openDraft.draft?.id) + 1;
       const next = [...all.slice(after), ...all].find(({ text }) => !isSameSource(sourceIn(text), source));
-      if (next) show(sourceIn(next.text), next);
+      if (!next) return;
+      openDraft.open(encodeSource(sourceIn(next.text)), next);
+      show(sourceIn(next.text));
     },
   };
 }

@@ -4,6 +4,7 @@
   import type { EditorView } from '@codemirror/view';
   import { editedLines } from '../../exercise/outcome.ts';
   import Editor from '../Editor.svelte';
+  import type { TextEdit } from '../text-edit.ts';
   import type * as JavaScript from './javascript.ts';
   import type { LineNotes } from './line-notes.ts';
   import type { ApiWord } from './vocabulary.ts';
@@ -17,8 +18,8 @@
     isLive?: boolean;
     /** Imports the names to complete. */
     vocabulary?: () => Promise<readonly ApiWord[]>;
-    /** Without it, the text is read-only. @param isReplacement Undo or Redo has crossed a change that the page made. */
-    oninput?: (text: string, isReplacement: boolean) => void;
+    /** Without it, the text is read-only. */
+    oninput?: (text: string, edit: TextEdit) => void;
     onrun?: () => void;
   }
   const {
@@ -63,17 +64,7 @@
 
 {#if !isLive}<div class="title" aria-hidden="true">{title}</div>{/if}
 <div class="code-editor" class:live={isLive}>
-  <Editor
-    bind:this={editor}
-    bind:view
-    label={title}
-    {text}
-    {language}
-    {problems}
-    indents
-    oninput={oninput && ((next, _update, isReplacement = false) => oninput(next, isReplacement))}
-    {onrun}
-  />
+  <Editor bind:this={editor} bind:view label={title} {text} {language} {problems} indents {oninput} {onrun} />
 </div>
 
 <style>

@@ -15,7 +15,7 @@
   import type { OpenDesign } from './open-design.svelte.ts';
   import Picker from './Picker.svelte';
   import Verdict from './Verdict.svelte';
-  import { marksOf, verdictOf } from './verdict-of.ts';
+  import { blankVerdict, marksOf, verdictOf } from './verdict-of.ts';
 
   const { design }: { design: OpenDesign } = $props();
   const runner = new DesignRunner();
@@ -30,7 +30,7 @@
   let added = $state.raw<{ before: string; after: string }>();
 
   const { code, edition } = $derived(design);
-  const verdict = $derived(verdictOf(runner));
+  const verdict = $derived(code.trim() === '' ? blankVerdict : verdictOf(runner));
   const { found, replay, written } = $derived(runner);
   /** The reader can change it, and each counterexample starts afresh. */
   let showsWritten = $derived(found === undefined);
@@ -40,7 +40,7 @@
   const currentLine = $derived(
     step === undefined || isStale || runner.isPending ? undefined : shown?.sequence.rows[step]?.line,
   );
-  const marks = $derived(marksOf(verdict));
+  const marks = $derived(runner.isPending ? [] : marksOf(verdict));
 
   $effect(() => {
     void edition;
@@ -68,9 +68,8 @@
     if (isAnswered) result.scrollIntoView({ block: 'nearest' });
   });
 
-  function edit(text: string, isReplacement = false): void {
-    if (isReplacement) design.reopen(text);
-    else design.edit(text);
+  function edit(text: string, isWholesale = false): void {
+    design.edit(text, isWholesale);
     // On a phone, the edit, its verdict and the diagram's heading then share the screen.
     if (isPhone.current) codeBox.scrollIntoView({ block: 'start' });
   }
@@ -102,7 +101,7 @@
   <div class="stack">
     <div class="top wrap no-print">
       <LanguageSwitch current="JavaScript" />
-      <Picker {design} />
+      <Picker {design} onblank={() => goToLine(1)} />
     </div>
     <h1>Your own design, in JavaScript</h1>
     <p class="muted no-print">
@@ -123,7 +122,7 @@
         {currentLine}
         isLive
         vocabulary={async () => (await import('zootrope:design-words')).words}
-        oninput={edit}
+        oninput={(text, { isWholesale }) => edit(text, isWholesale)}
         onrun={() => runner.startSearch()}
       />
     </div>

@@ -19,6 +19,8 @@
   }
   let { runner, verdict, showsWritten = $bindable(), online, onadd, onundo }: Props = $props();
   const { search, isSearching } = $derived(runner);
+  /** The last verdict is about other code. Its details keep their room, so that typing doesn't move the diagram. */
+  const isOutdated = $derived(runner.isPending && !isSearching);
   const report = $derived(search?.report);
   const found = $derived(isSearching || runner.mistake ? undefined : runner.found);
   const summary = $derived(isSearching ? [] : (report?.summary ?? []));
@@ -49,9 +51,9 @@
   });
 </script>
 
-<section class="stack" aria-label="Verdict" aria-busy={runner.isPending} data-mark={verdict.mark}>
+<section class="stack" aria-label="Verdict" aria-busy={runner.isPending} data-mark={isOutdated ? 'idle' : verdict.mark}>
   <div class="row">
-    <h2>{verdict.heading}</h2>
+    <h2>{isOutdated ? 'Running…' : verdict.heading}</h2>
     <button type="button" class="strong no-print" class:modest={!action.isMain} onclick={action.run}>
       {action.label}
     </button>
@@ -129,9 +131,8 @@
   section:not([data-mark='idle']) h2 {
     color: var(--mark-ink);
   }
-  [aria-busy='true'] :is(h2, .details) {
-    opacity: 0.4;
-    transition: opacity 0.2s 0.5s;
+  [aria-busy='true'] > :is(.details, .offer) {
+    visibility: hidden;
   }
   .strong {
     flex: none;

@@ -1,6 +1,7 @@
 import type { KeptCounterexample } from '../../../core/authoring/design/search/replay.ts';
 import { designIn } from '../../address/design-link.ts';
 import { type EditorDraft, Drafts } from '../../drafts/drafts.ts';
+import { OpenDraft } from '../../drafts/open-draft.ts';
 import { examples } from './examples.ts';
 
 /** What an entry of the browser's history shows, unless its address has a design or an example. */
@@ -23,30 +24,37 @@ export class OpenDesign {
   linkProblem = $state('');
   /** The last one that broke this design, or an earlier version of it. It survives a reload. */
   counterexample: KeptCounterexample | undefined;
-  #draft: EditorDraft | undefined;
-  /** The designs that were open before, by their code. */
+  readonly #openDraft = new OpenDraft(this.drafts, '');
+  /** The code of the designs that were open before, which Undo can bring back. */
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- nothing is rendered from it
-  readonly #left = new Map<string, { choice: DesignChoice; draft: EditorDraft | undefined }>();
+  readonly #left = new Set<string>();
 
-  edit(code: string): void {
+  /** A paste over the whole code starts another draft, but it may be a fix, so it still faces the last counterexample. */
+  edit(code: string, isWholesale: boolean): void {
+    const isOther = this.#left.has(code);
+    if (isOther) {
+      this.counterexample = undefined;
+      this.#leaveFor(code);
+    }
     this.code = code;
     this.linkProblem = '';
-    this.#draft = this.drafts.save(code, this.#draft);
-    if (this.choice.draft === this.#draft.id && location.hash === '') return;
-    this.choice = { draft: this.#draft.id };
-    this.#saveVisit(addressOf(this.choice));
+    this.#openDraft.edit(code, isWholesale);
+    const { draft } = this.#openDraft;
+    const example = draft ? undefined : [...examples].find(([, other]) => other === code)?.[0];
+    // The address no longer has a link's code, so that becomes a draft.
+    const choice = example === undefined ? { draft: (draft ?? this.#openDraft.save()).id } : { example };
+    if (!isOther && draft && this.choice.draft === draft.id && location.hash === '') return;
+    this.choice = choice;
+    this.#saveVisit(addressOf(choice));
   }
 
-  /** For code that Undo or Redo brings back. If it is another design's, it must not overwrite the open draft. */
-  reopen(code: string): void {
-    const left = this.#left.get(code);
-    if (!left) return this.edit(code);
-    this.counterexample = undefined;
-    this.linkProblem = '';
-    this.#show(code, left.choice, left.draft);
-    this.#saveVisit(addressOf(left.choice));
-    // The address no longer has a link's code, so that becomes a draft.
-    if (left.choice.example === undefined) this.edit(code);
+  startBlank(): void {
+    this.choose({ draft: this.drafts.save('').id });
+  }
+
+  deleteDraft(): void {
+    this.#openDraft.remove();
+    this.startBlank();
   }
 
   keep(counterexample: KeptCounterexample): void {
@@ -88,11 +96,17 @@ export class OpenDesign {
   }
 
   #show(code: string, choice: DesignChoice, draft?: EditorDraft): void {
-    if (this.edition > 0) this.#left.set(this.code, { choice: this.choice, draft: this.#draft });
     // The editor does the same, and offsets must agree with it.
-    this.code = code.replace(/\r\n?/g, '\n');
+    const shown = code.replace(/\r\n?/g, '\n');
+    this.#leaveFor(shown);
+    this.code = shown;
     this.choice = choice;
-    this.#draft = draft;
+    this.#openDraft.open(shown, draft);
+  }
+
+  #leaveFor(code: string): void {
+    if (this.code.trim() !== '') this.#left.add(this.code);
+    this.#left.delete(code);
     this.edition++;
   }
 }

@@ -28,6 +28,13 @@ const replayHints: Record<Exclude<ReplayReply['outcome'], 'breaks'>, string> = {
   unjudged: 'The last counterexample now has no verdict.',
 };
 
+export const blankVerdict: PageVerdict = {
+  mark: 'idle',
+  heading: 'Nothing to run yet.',
+  hint: 'Write your design, or start with an example from the list.',
+  notes: [],
+};
+
 /** Green needs a search of this very code. One run, as written or replayed, never earns it. */
 export function verdictOf(state: RunnerState): PageVerdict {
   const { written, mistake, replay, search, found } = state;

@@ -4,6 +4,7 @@
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import type { TextChoice } from '../../../core/authoring/language/edit/index.ts';
   import Editor from '../../editor/Editor.svelte';
+  import type { TextEdit } from '../../editor/text-edit.ts';
   import LineNotes from './editor/LineNotes.svelte';
   import { mistakesIn } from './editor/mistakes.ts';
   import type * as Sentences from './editor/sentences.ts';
@@ -21,7 +22,7 @@
     isWanted: boolean;
     view: EditorView | undefined;
     /** The reader has edited the text, or undone a change. */
-    oninput: (text: string) => void;
+    oninput: (text: string, edit: TextEdit) => void;
     /** A correction or a completion was accepted. */
     onput: (text: string) => void;
     /** The controls, in a row under the text. */
@@ -55,10 +56,15 @@
   const mistakes = $derived(mistakesIn(text, finished));
   /** These are listed under the text, because only one row of small type fits between two lines. */
   const errors = $derived(finished.filter((each) => each !== inStatus && each.suggestion === undefined));
+  /** A list of completions would cover its message, so none opens unless the reader asks for it. */
+  const hasMistakeElsewhere = $derived(diagnostics.some(({ line }) => line !== caretLine));
 
   // Until CodeMirror has measured its lines, their heights are guesses, and a note would jump.
   $effect(() => view?.requestMeasure({ read: (measured) => measured, write: (view) => (layout = { view }) }));
   $effect(() => view && sentences!.showMistakes(view, mistakes, onput));
+  $effect(() => {
+    if (view && hasMistakeElsewhere) untrack(() => sentences!.closeCompletion(view!));
+  });
   $effect(() => {
     if (!view || steps.length === 0) return;
     for (const step of steps) untrack(() => sentences![step](view!));
@@ -84,7 +90,7 @@
 
   async function language() {
     sentences = await import('./editor/sentences.ts');
-    return sentences.sentences({ example, oncomplete, onupdate });
+    return sentences.sentences({ example, mayOffer: () => untrack(() => !hasMistakeElsewhere), oncomplete, onupdate });
   }
 
   function oncomplete(choice: TextChoice): void {
@@ -101,13 +107,15 @@
     });
   }
 
-  function edit(next: string, update?: ViewUpdate): void {
+  function edit(next: string, how: TextEdit): void {
+    const { update } = how;
     const isWhole = (event: string) => update?.transactions.some((each) => each.isUserEvent(event));
+    const endsLine = update && update.state.doc.lines > update.startState.doc.lines;
     finish();
-    isWriting = !['input.paste', 'input.drop', 'move', 'undo', 'redo'].some(isWhole);
-    // A sentence with an open list of completions is still being written.
-    if (isWriting) pauseTimer = setInterval(() => view?.contentDOM.hasAttribute('aria-controls') || finish(), 900);
-    oninput(next);
+    isWriting = !endsLine && !['input.paste', 'input.drop', 'move', 'undo', 'redo'].some(isWhole);
+    // A sentence is still being written while its list of completions is open, or on its way.
+    if (isWriting) pauseTimer = setInterval(() => (view && sentences!.completionStatus(view.state)) || finish(), 900);
+    oninput(next, how);
   }
 
   function finish(): void {

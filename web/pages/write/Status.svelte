@@ -12,10 +12,15 @@
     onfailure: () => void;
   }
   const { status, canUndo, onput, onundo, onfailure }: Props = $props();
-  /** Shown in grey while a sentence is unfinished. */
+  const noVerdict: StatusLine = { is: 'empty', message: 'No verdict yet.' };
+  /** Most answers come sooner than this, and the line would flicker if it were cleared for each of them. */
+  const flickerMs = 150;
+  /** Shown in grey while this text has no verdict. */
   let last = $state.raw<StatusLine>();
   $effect.pre(() => {
-    if (status) last = status;
+    if (status) return void (last = status);
+    const timer = setTimeout(() => (last &&= noVerdict), flickerMs);
+    return () => clearTimeout(timer);
   });
   const shown = $derived(status ?? last);
   const hasFailed = $derived(status?.is === 'untrue' && status.lead !== undefined);

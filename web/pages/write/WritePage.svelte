@@ -5,18 +5,19 @@
   import { extraHeight } from '../../../core/pictures/timeline/plan-notes.ts';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { placeIn, textFragment, textIn } from '../../address/text-link.ts';
+  import { OpenDraft } from '../../drafts/open-draft.ts';
   import Unsaved from '../../drafts/Unsaved.svelte';
+  import { isWholesale, type TextEdit } from '../../editor/text-edit.ts';
   import Figure from '../../figure/Figure.svelte';
   import { stepButtonIn } from '../../player/keys.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
   import ChooseTrace from '../trace/ChooseTrace.svelte';
   import DropTrace from '../trace/DropTrace.svelte';
-  import DraftPicker from './DraftPicker.svelte';
   import type { TextAnswer } from './first-answer.ts';
   import Field from './Field.svelte';
-  import { OpenText, textDrafts } from './open-text.svelte.ts';
   import { statusLineOf } from './status.ts';
   import Status from './Status.svelte';
+  import { textDrafts, unsavedEntry } from './text-drafts.ts';
   import LanguageSwitch from './LanguageSwitch.svelte';
   import ShareButtons from './ShareButtons.svelte';
 
@@ -41,10 +42,11 @@
   /** The last answer with controls. */
   let annotated = $state.raw<TextAnswer>();
   let isWriting = $state<boolean>(false);
-  let failure = $state('');
+  /** The last text that the worker failed to run. */
+  let failed = $state.raw<{ text: string; message: string }>();
   /** The last change came from a button. */
   let canUndo = $state(false);
-  const openText = new OpenText(opened);
+  const openDraft = new OpenDraft(textDrafts, opened);
   let field: ReturnType<typeof Field>;
   let view = $state.raw<EditorView>();
   let done = $state('');
@@ -57,6 +59,9 @@
   );
 
   const current = $derived(answer?.text === text ? answer : undefined);
+  const failure = $derived(failed?.text === text ? failed.message : '');
+  /** Whether other scripts can be downloaded without delaying the first answer. */
+  const hasAnswered = $derived(annotated !== undefined || failed !== undefined);
   const isEmpty = $derived(text.trim() === '');
   /** Until this text has its answer, unchanged lines keep their diagnostics. */
   const diagnostics = $derived(
@@ -104,10 +109,10 @@
         answer = reply.text === answer?.text ? { ...answer, ...reply } : reply;
         if (answer.figure) drawn = answer;
         if (reply.controls) annotated = answer;
-        failure = '';
+        failed = undefined;
       }
     } catch (error) {
-      failure = failureMessage(error);
+      failed = { text: source, message: failureMessage(error) };
     } finally {
       running.delete(job);
     }
@@ -119,11 +124,6 @@
     worker.stop();
     void run(text);
   }
-
-  $effect(() => {
-    const typed = text;
-    untrack(() => openText.edit(typed));
-  });
 
   $effect(() => {
     if (isInAddress()) return;
@@ -149,32 +149,39 @@
   function readAddress(): void {
     place = placeIn(location.hash);
     text = withLineFeeds(textIn(location.hash) ?? opened);
-    openText.open(text);
+    openDraft.open(text);
     [canUndo, isWriting] = [false, false];
     if (isStepping) view?.contentDOM.blur();
   }
 
+  function entryState(): string | null {
+    return openDraft.draft && textDrafts.hasUnsaved ? unsavedEntry : null;
+  }
+
   function writeAddress(): void {
-    if (!isInAddress()) history.replaceState(null, '', textFragment(text, place));
+    if (!isInAddress()) history.replaceState(entryState(), '', textFragment(text, place));
   }
 
   /** Shows another text, and leaves the reader's draft as it is. */
   function open(other: string): void {
     const next = withLineFeeds(other);
-    openText.open(next);
+    writeAddress();
+    openDraft.open(next);
     put(next);
+    if (next === '') field.select(0);
   }
 
   /** Replaces the text. Ctrl+Z and the back button bring it back. */
   function put(next: string): void {
     writeAddress();
     change(next);
-    history.pushState(null, '', textFragment(next, place));
+    history.pushState(entryState(), '', textFragment(next, place));
     void keepFocus();
   }
 
   /** The editor makes each change one step of its history. */
   function change(next: string): void {
+    openDraft.edit(next, isWholesale(text, next));
     [text, canUndo, isWriting] = [next, true, false];
   }
 
@@ -182,7 +189,7 @@
     if (stage === isStepping) return;
     writeAddress();
     place = stage ? { goal: 'start' } : undefined;
-    history.pushState(null, '', textFragment(text, place));
+    history.pushState(entryState(), '', textFragment(text, place));
   }
 
   function showFailure(): void {
@@ -213,10 +220,9 @@
     undo(event.shiftKey ? 'redo' : 'undo');
   }
 
-  function edit(next: string): void {
+  function edit(next: string, how: TextEdit): void {
     [text, canUndo] = [next, false];
-    // Several steps of Undo can come at once, and the drafts must see each text that they pass through.
-    openText.edit(next);
+    openDraft.edit(next, how.isWholesale);
     requestAnimationFrame(keepLineInView);
   }
 
@@ -239,6 +245,7 @@
   /** For screen readers, once the reader pauses. */
   let announced = $state('');
   $effect(() => {
+    if (!status) announced = '';
     if (!status || isWriting) return;
     const next = [status.lead, status.message, status.action?.label].filter(Boolean).join(' ');
     const timer = setTimeout(() => (announced = next), 1000);
@@ -268,7 +275,7 @@
       bind:isWriting
       bind:view
       {text}
-      isWanted={annotated !== undefined || failure !== ''}
+      isWanted={hasAnswered}
       oninput={edit}
       onput={put}
       {diagnostics}
@@ -335,6 +342,7 @@
   <nav class="no-print" aria-label="Examples">
     <h2>Start with</h2>
     <ul class="wrap">
+      <li><button type="button" aria-pressed={isEmpty} onclick={() => open('')}>A blank scenario</button></li>
       {#each exampleTexts as example (example.name)}
         <li>
           <button type="button" aria-pressed={text === example.text} onclick={() => open(example.text)}>
@@ -342,7 +350,11 @@
           </button>
         </li>
       {/each}
-      <DraftPicker openId={openText.draft?.id} onopen={open} />
+      {#if hasAnswered}
+        {#await import('./DraftPicker.svelte') then { default: DraftPicker }}
+          <DraftPicker {text} {openDraft} onopen={open} />
+        {/await}
+      {/if}
       <li>
         <ChooseTrace>
           {#snippet button(choose)}<button type="button" onclick={choose}>

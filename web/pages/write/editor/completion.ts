@@ -16,11 +16,12 @@ import { EditorView, keymap, logException, type ViewUpdate } from '@codemirror/v
 import type { TextChoice } from '../../../../core/authoring/language/edit/index.ts';
 import { askEditor } from '../controls/editor.ts';
 
-export function completion(onchoose: (choice: TextChoice) => void): Extension {
+/** @param mayOffer whether the list may open without the reader asking for it. */
+export function completion(onchoose: (choice: TextChoice) => void, mayOffer: () => boolean): Extension {
   const hasChosen = (view: EditorView): boolean => selectedCompletionIndex(view.state) !== null;
   return [
     autocompletion({
-      override: [(context) => completionsFor(context, onchoose)],
+      override: [(context) => (context.explicit || mayOffer() ? completionsFor(context, onchoose) : null)],
       // Enter starts a new line, unless the writer has moved into the list.
       selectOnOpen: false,
       defaultKeymap: false,
@@ -36,7 +37,7 @@ export function completion(onchoose: (choice: TextChoice) => void): Extension {
         { key: 'Tab', run: (view) => acceptFirst(view, onchoose) },
       ]),
     ),
-    EditorView.updateListener.of(followEdits),
+    EditorView.updateListener.of((update) => followEdits(update, mayOffer)),
   ];
 }
 
@@ -74,12 +75,12 @@ function acceptFirst(view: EditorView, onchoose: (choice: TextChoice) => void): 
 }
 
 /** Offers sentences for a new line, and tells screen readers about a list, in which nothing is selected yet. */
-function followEdits({ view, state, startState, transactions }: ViewUpdate): void {
+function followEdits({ view, state, startState, transactions }: ViewUpdate, mayOffer: () => boolean): void {
   const { length } = currentCompletions(state);
   if (length > 0 && currentCompletions(startState).length === 0)
     view.dispatch({ effects: EditorView.announce.of(`Completions: ${length}`) });
   const isOnNewLine =
     state.doc.lines === startState.doc.lines + 1 && state.doc.lineAt(state.selection.main.head).length === 0;
-  if (isOnNewLine && transactions.some((each) => each.isUserEvent('input') && !each.isUserEvent('input.paste')))
-    startCompletion(view);
+  const isTyped = transactions.some((each) => each.isUserEvent('input') && !each.isUserEvent('input.paste'));
+  if (isOnNewLine && isTyped && mayOffer()) startCompletion(view);
 }

@@ -9,18 +9,21 @@ import { controlMarks } from './control-marks.ts';
 import type { Mistake } from './mistakes.ts';
 import { theme } from './theme.ts';
 
+export { closeCompletion, completionStatus } from '@codemirror/autocomplete';
 export { redo, undo } from '@codemirror/commands';
 
 interface SentenceOptions {
   /** Shown in grey while the text is empty. */
   example: string;
+  /** Whether a list of completions may open by itself. */
+  mayOffer: () => boolean;
   oncomplete: (choice: TextChoice) => void;
   onupdate: (update: ViewUpdate) => void;
 }
 
-export function sentences({ example, oncomplete, onupdate }: SentenceOptions): Extension {
+export function sentences({ example, mayOffer, oncomplete, onupdate }: SentenceOptions): Extension {
   return [
-    completion(oncomplete),
+    completion(oncomplete, mayOffer),
     controlMarks,
     // CodeMirror has only Ctrl+Y on Windows.
     keymap.of([{ key: 'Mod-Shift-z', run: redo, preventDefault: true }]),
