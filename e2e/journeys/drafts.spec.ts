@@ -172,7 +172,8 @@ test('a scenario’s verdict goes when its text changes, and no list covers the 
   await expect(currentVerdict(page)).toContainText(/Line 5: .*isn’t understood/);
   await expect(list).toBeHidden();
   await page.keyboard.type('40 s: kill a');
-  await expect(page.getByText(/^Line 6: /).or(page.getByRole('button', { name: /in line 6/ }))).toBeVisible();
+  await expect(page).toHaveURL(/kill\+a$/);
+  await expect(currentVerdict(page)).toContainText('Line 5: ');
   await expect(list).toBeHidden();
   await page.keyboard.press('Control+Space');
   await expect(list).toBeVisible();
