@@ -55,7 +55,10 @@ console.log('ready');`;
 
 /** Windows sends Ctrl-C, Ctrl-Break and the closing of a console to all its processes, and `kill` would cut their cleanup short. */
 const consoleRelay: SignalRelay = {
-  pass: (signal, program) => void (signal === 'SIGTERM' && program.kill()),
+  pass(signal, program) {
+    // This one isn't the console's: it stands for the end of npx.
+    if (signal === 'SIGTERM') program.kill();
+  },
   close: () => undefined,
 };
 
