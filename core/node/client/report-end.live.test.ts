@@ -51,7 +51,7 @@ const lead: Start = (zk, path, ended) =>
       leadsIn = zk.sessionId;
       resolve({ stop() {}, proves: () => vi.waitUntil(() => leadsIn === zk.sessionId, patience) });
       return once(signal, 'abort');
-    }).catch(ended);
+    }).catch((error: unknown) => ended!(error as Error));
   });
 
 async function setUp({ onTestFinished }: TestContext, server: string, behaviour?: ClientBehaviour, via = server) {

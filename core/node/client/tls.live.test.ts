@@ -60,8 +60,9 @@ describe('TLS', needs(javaZooKeeper, findOpenSsl()), () => {
   test('checkServerIdentity runs in the context of connect, whoever causes the connection', () => {
     const storage = new AsyncLocalStorage<string>();
     const checkServerIdentity = () => new Error(storage.getStore());
-    const [{ tls }] = storage.run('connect', () => withTls(readConnectString(secure).servers, { checkServerIdentity }));
-    const error = storage.run('stranger', () => tls!.connection.checkServerIdentity!('', {} as never));
+    const servers = storage.run('connect', () => withTls(readConnectString(secure).servers, { checkServerIdentity }));
+    const check = servers[0]!.tls!.connection.checkServerIdentity!;
+    const error = storage.run('stranger', () => check('', {} as never));
     expect(error?.message).toBe('connect');
   });
 
