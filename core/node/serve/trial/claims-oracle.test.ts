@@ -10,7 +10,7 @@ async function judgeAll(work: Work, runs: number, damage?: Damage): Promise<Judg
 
 const isFalse = ({ truth, said }: JudgedStory): boolean => said !== "can't tell" && said !== truth;
 
-describe.each<Work>(['writes', 'requests'])('a check of %s', (work) => {
+describe.each<Work>(['writes', 'deletes', 'requests'])('a check of %s', (work) => {
   test('tells the truth about whole runs', async () => {
     const judged = await judgeAll(work, 1000);
     expect(new Set(judged.map(({ said }) => said))).toContain('held');

@@ -128,8 +128,12 @@ function onUnlockedWrite(
 ): Wrong | undefined {
   const { lock, use, turns, written, observer } = state;
   const turn = turns.turnOf(session);
-  const overwriting = changes.find(
-    ({ type, path }) => type === 'setData' && (written.get(path)?.turn ?? 0) > (turn ?? Infinity),
+  const loser = turns.lostBy(session);
+  // A test may clean up while the lock is free, but not with a client that has lost it.
+  const mayDelete = rival === undefined && loser === undefined;
+  const updates = changes.filter(({ type }) => type !== 'delete' || !mayDelete);
+  const overwriting = updates.find(
+    ({ type, path }) => type !== 'create' && (written.get(path)?.turn ?? 0) > (turn ?? Infinity),
   );
   // A version fences a write only if it was read under the lock, and so before any later holder's write.
   if (namesVersions && turn !== undefined && !overwriting) {
@@ -145,8 +149,6 @@ function onUnlockedWrite(
   if (overwriting && (namesVersions || rival === undefined))
     return { kind: 'over-later-holder', holder: written.get(overwriting.path)!.holder, path: overwriting.path };
   if (rival !== undefined) return { kind: 'beside-holder', holder: rival, path: changes[0]!.path };
-  const updates = changes.filter(({ type }) => type !== 'delete');
-  const loser = turns.lostBy(session);
   if (updates[0] && loser !== undefined) return { kind: 'after-loss', holder: loser, path: updates[0].path };
   // A test may prepare data before the lock's first use, or beside a running backend with a client of its own.
   if (!use.isHeld || (observer.isGuest(session) && turn === undefined)) return undefined;
@@ -154,7 +156,9 @@ function onUnlockedWrite(
   return update && { kind: 'lock-free', path: update.path };
 }
 
-const isEmptyCreate = (write: MultiOp): boolean => write.op !== 'setData' && !('data' in write && write.data);
+const verbOf = ({ op }: MultiOp): string => (op === 'setData' ? 'write' : op === 'delete' ? op : 'create');
+
+const isEmptyCreate = (write: MultiOp): boolean => verbOf(write) === 'create' && !('data' in write && write.data);
 
 function luckyWrite(says: string): Gap {
   return {
@@ -172,11 +176,11 @@ function luckyFailure(
   turns: LockTurns,
 ): Gap | undefined {
   const holders = turns.holders();
-  const hasRival = holders.length > 0 && write.op === 'setData';
+  const hasRival = holders.length > 0 && verbOf(write) !== 'create';
   if (holders.some((holder) => holder.session === session)) return undefined;
   if (turns.lostBy(session) === undefined && !hasRival) return undefined;
   const [error] = partsOf(txn).flatMap((part) => (part.type === 'error' && part.error) || []);
-  const attempt = `${write.op === 'setData' ? 'write' : 'create'} ${write.path} without ${lock}`;
+  const attempt = `${verbOf(write)} ${write.path} without ${lock}`;
   return luckyWrite(
     `${turns.nameWithGuess(session)} tried to ${attempt}, and only ${error} stopped it. With other timing, the write would succeed.`,
   );
