@@ -44,6 +44,10 @@ export class RequestLog {
     this.#requests.set(id, request);
   }
 
+  get(id: string): ServiceRequest | undefined {
+    return this.#requests.get(id);
+  }
+
   /** Whether two requests have the same method, URL and body. A body that wasn't kept equals no other. */
   areAlike(firstId: string, secondId: string): boolean {
     const [first, second] = [firstId, secondId].map((id) => this.#requests.get(id));

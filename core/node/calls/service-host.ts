@@ -21,6 +21,13 @@ export interface OpenService {
   onTestEnd: () => Promise<void>;
 }
 
+/** Who has opened a service. */
+export interface ServiceUse {
+  host?: ServiceHost;
+  /** False if every caller is in another process. */
+  hasLocalCallers?: boolean;
+}
+
 /** The test that a service belongs to. */
 export interface ServiceHost {
   /** Verdicts and figures count their times from this one, in milliseconds since 1970. */

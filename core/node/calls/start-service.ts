@@ -2,7 +2,7 @@ import { AsyncResource } from 'node:async_hooks';
 import * as v from 'valibot';
 import { checkOptions, numberThat, strictOptions, type EntriesOf } from '../wire/check-options.ts';
 import { withRefusals } from '../wire/refusals.ts';
-import type { OpenService, ServiceHost } from './service-host.ts';
+import type { OpenService, ServiceUse } from './service-host.ts';
 import type { TestService, TestServiceOptions } from './service/test-service.ts';
 import { checkText, serviceEntries } from './virtual/options.ts';
 
@@ -36,7 +36,11 @@ export async function startService(scenario: string, options: TestServiceOptions
 }
 
 /** @internal `startService`, for a test's fixture or the command line, which check the options themselves. */
-export async function openService(text: string, options: TestServiceOptions, host?: ServiceHost): Promise<OpenService> {
+export async function openService(
+  text: string,
+  options: TestServiceOptions,
+  use: ServiceUse = {},
+): Promise<OpenService> {
   // After a kill, requests arrive in the asynchronous context of whoever has reopened the port.
   const bound = Object.entries(options).map(([name, value]: [string, unknown]) => [
     name,
@@ -46,6 +50,6 @@ export async function openService(text: string, options: TestServiceOptions, hos
   return (await import('./service/http-service.ts')).httpService(
     text,
     Object.fromEntries(bound) as TestServiceOptions,
-    host,
+    use,
   );
 }

@@ -18,7 +18,9 @@ import { saveText } from './out-file.ts';
 export async function serveText(file: string, options: Options, control: number | undefined): Promise<number> {
   const settings = readSettings(options);
   const text = await readText(file);
-  const { service, review } = await listening('port', () => openService(text, settings)).catch((error: unknown) => {
+  const { service, review } = await listening('port', () =>
+    openService(text, settings, { hasLocalCallers: false }),
+  ).catch((error: unknown) => {
     if (!(error instanceof CallsTextError)) throw error;
     throw new UsageError(`${locationOf(file).file}:${error.line}: ${error.reason}`);
   });

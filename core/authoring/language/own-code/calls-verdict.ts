@@ -12,7 +12,7 @@ import { whyNoSecondCharge } from '../judge/at-risk.ts';
 import { describeExcess } from '../judge/excess-load.ts';
 import { tallyOf } from '../judge/occurrences.ts';
 import { coverageOf } from '../judge/untested.ts';
-import type { Expectation } from '../parse/script.ts';
+import type { Expectation, Script } from '../parse/script.ts';
 import type { TextRun } from '../run.ts';
 
 /** Completes a reason that the driver of a run gave, since most of those only say what the code did. */
@@ -181,21 +181,26 @@ function unpaidOrdersIn({ run, setup }: TextRun): string | undefined {
   return `${succeed} with ${paid}. Does each have its own key?`;
 }
 
-/** A second charge and a missing one give the right total. A text permits a second one by naming more charges than orders. */
+/** A text permits a second charge by naming more charges than orders. */
+export function permitsRepeat({ expects }: Script, orders: number): boolean {
+  const limits = expects
+    .filter(countsCharges)
+    .flatMap(({ claim }) => ('least' in claim ? [claim.least, claim.most] : []));
+  return limits.some((limit) => limit > orders && limit < Infinity);
+}
+
+/** A second charge and a missing one give the right total. */
 function hiddenRepeatIn({ script, run, setup, cut }: TextRun): string | undefined {
   const charges = chargesOf(run!.trace);
   const repeat = charges.find(({ isRepeat }) => isRepeat);
   const calls = callOutcomes(run!.trace, setup!.sources!);
-  const limits = script.expects
-    .filter(countsCharges)
-    .flatMap(({ claim }) => ('least' in claim ? [claim.least, claim.most] : []));
   if (!repeat || cut || charges.length > calls.length || hasSilentCall(run!.trace, calls)) return undefined;
-  if (limits.some((limit) => limit > calls.length && limit < Infinity)) return undefined;
+  if (permitsRepeat(script, calls.length)) return undefined;
   return `The same order is charged again at ${run!.instant(repeat.step.atMs)}, and another order is never charged.`;
 }
 
 /** If a call has no request of its own, a queue may have sent it as another's, so the charges can't be matched to orders. */
-function hasSilentCall(trace: Trace, calls: readonly CallOutcome[]): boolean {
+export function hasSilentCall(trace: Trace, calls: readonly CallOutcome[]): boolean {
   const senders = new Set([...ownRequestsOf(trace).keys()].map(callOfTry));
   return calls.some(({ id }) => !senders.has(id));
 }

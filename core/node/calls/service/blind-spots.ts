@@ -4,9 +4,9 @@ import { chargesOf } from '../../../analysis/facts/charges.ts';
 import { callOfTry } from '../../../analysis/facts/overload.ts';
 import { ownRequestsOf } from '../../../analysis/facts/requests.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
-import { countsCharges, isSpoiled } from '../../../authoring/language/own-code/calls-verdict.ts';
+import { countsCharges, isSpoiled, permitsRepeat } from '../../../authoring/language/own-code/calls-verdict.ts';
 import { topicsOf } from '../../../authoring/language/own-code/cautions.ts';
-import { eventsIn, type Expectation } from '../../../authoring/language/parse/script.ts';
+import { eventsIn, type Expectation, type Script } from '../../../authoring/language/parse/script.ts';
 import type { TextRun } from '../../../authoring/language/run.ts';
 import type { Gap } from '../../../text/verdict.ts';
 import type { Trace } from '../../../trace/record.ts';
@@ -62,7 +62,7 @@ export const requestUnanswered: Gap = {
 
 const unseenAttempts: Gap = {
   code: 'calls-unknown',
-  says: 'A killed service can’t see the attempts that it refuses, unless they come from fetch or node:http in its own process.',
+  says: 'A killed service can’t see the attempts that it refuses, unless they all come from fetch or node:http in its own process.',
   advice: 'To count every attempt, use “fails 100 % of calls” instead of “kill”.',
 };
 
@@ -119,6 +119,15 @@ export function blindSpots({ script, judged, run }: TextRun, observed: Observed)
   });
 }
 
+/** @returns a gap if a second charge of one caller may make up for the missing charge of another. */
+export function mistakenOrders({ script, run }: TextRun, observed: Observed, callers: number): Gap | undefined {
+  if (callers < 2 || !script.expects.some(countsCharges)) return undefined;
+  if (permitsRepeat(script, Math.max(callers, observed.calls.length))) return undefined;
+  const mayRepeat = chargesOf(run!.trace).some(({ isRepeat }) => isRepeat) || secondChargeIn(run!.trace, observed);
+  const advice = 'Send the headers Zootrope-Client and Zootrope-Call, and give each order its own Idempotency-Key.';
+  return mayRepeat ? { ...possibleRepeat, advice } : undefined;
+}
+
 /**
  * Looks at the charges whose confirmation never reached the caller, in calls without a label.
  *
@@ -157,7 +166,7 @@ function callsUnknown(says: string, advice: string): Gap {
 function needsAttempts(
   expectation: Expectation,
   isWitnessed: boolean | undefined,
-  { unseen, isStartUnseen }: Observed,
+  { unseen, isStartUnseen }: Pick<Observed, 'unseen' | 'isStartUnseen'>,
 ): boolean {
   const { claim } = expectation;
   const { bound } = claim;
@@ -173,6 +182,12 @@ function needsAttempts(
   if ('how' in claim && claim.how === 'ever') return true;
   const isAfterwards = bound.is === 'after' && unseen.every(({ toMs }) => toMs <= atMs) && !topics.includes('wait');
   return !isWitnessed && !isAfterwards;
+}
+
+/** Whether an attempt that a kill refuses could matter to one of the expectations. */
+export function countsAttempts({ expects }: Script): boolean {
+  const always = { unseen: [{ fromMs: 0, toMs: Infinity }], isStartUnseen: true };
+  return expects.some((expectation) => needsAttempts(expectation, false, always));
 }
 
 const needLiveService: readonly string[] = ['charge', 'succeed', 'throttledCall', 'throttle'];

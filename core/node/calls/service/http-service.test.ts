@@ -59,16 +59,28 @@ test.each([
 });
 
 test.each([
-  ['1 charge', 'holds'],
-  ['at most 1 call', 'unknown'],
-  ['1 charge before 60 s', 'unknown'],
-])('after refusing another process, “%s” is %s, and says what was not seen', async (claim, status) => {
+  ['1 charge', 'holds', 'ECONNREFUSED'],
+  ['at most 1 call', 'unknown', 'ECONNRESET'],
+  ['1 charge before 60 s', 'unknown', 'ECONNRESET'],
+])('after refusing another process, “%s” is %s, and says what was not seen', async (claim, status, first) => {
   const bank = await started(`shop pays the bank. expect ${claim}`);
   const kill = await bank.fault('kill the bank');
-  expect(await viaProcess(bank.url)).toBe('ECONNREFUSED');
+  expect([await viaProcess(bank.url), await viaProcess(bank.url)]).toEqual([first, 'ECONNREFUSED']);
   await kill.heal();
   expect(await viaProcess(bank.url)).toBe('200');
   expect(await bank.verdict()).toMatchObject({ status, why: expect.stringContaining('can’t see') as string });
+});
+
+test('a port that watches for other processes refuses this one just as a closed port does', async () => {
+  const errors: object[] = [];
+  for (const claim of ['1 call', '1 charge']) {
+    const bank = await started(`shop pays the bank. expect ${claim}`);
+    await bank.fault('kill the bank');
+    const socket = connect(bank.port, '127.0.0.1').on('connect', () => errors.push(new Error('connected')));
+    const [error] = (await once(socket, 'error')) as [Error & { port: number }];
+    errors.push({ ...error, port: error.port === bank.port, message: error.message.replace(`:${bank.port}`, '') });
+  }
+  expect(errors).toEqual([errors[1], errors[1]]);
 });
 
 test('if the port is taken during a kill, healing fails and nothing is judged', async () => {

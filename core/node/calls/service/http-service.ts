@@ -9,7 +9,7 @@ import { UsageError } from '../../../text/usage-error.ts';
 import { HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
 import { resultOf } from '../result.ts';
 import { signatureOf } from '../sent-bodies.ts';
-import type { OpenService, ServiceHost, ServiceReview } from '../service-host.ts';
+import type { OpenService, ServiceHost, ServiceReview, ServiceUse } from '../service-host.ts';
 import { SuccessBodies } from '../success-bodies.ts';
 import { resetsConnection, type LostAs } from '../virtual/options.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
@@ -41,10 +41,17 @@ interface ServiceParts {
 }
 
 /** @throws {CallsTextError | PortError} */
-export async function httpService(text: string, options: TestServiceOptions, host?: ServiceHost): Promise<OpenService> {
+export async function httpService(
+  text: string,
+  options: TestServiceOptions,
+  { host, hasLocalCallers = true }: ServiceUse,
+): Promise<OpenService> {
   const run = new ServedRun(text, options.seed ?? defaultSeed, () => setOpen(false));
   const loopback = await listenOnLoopback(options.port ?? 0);
-  const port = new ServicePort(loopback);
+  const port = new ServicePort(loopback, {
+    onAccepted: ({ remotePort }) => clients.noteConnection(remotePort),
+    needsWatch: (): boolean => hasLocalCallers && run.countsAttempts && !clients.hasOutsideCaller,
+  });
   const setOpen = (isOpen: boolean): void => {
     port.setOpen(isOpen);
     host?.onPort(isOpen);
@@ -53,7 +60,7 @@ export async function httpService(text: string, options: TestServiceOptions, hos
   const clock: RealClock = new RealClock(run, () =>
     setOpen(clock.hasStarted ? run.downForMs === 0 : run.downForMs < Infinity),
   );
-  const clients = watchClients(run, clock, port);
+  const clients: LocalClients = watchClients(run, clock, port);
   const parts = { run, clock, port, clients, bodies: new SuccessBodies(options), host };
   loopback.server.on('request', (request, response) => void serve(request, response, parts, options));
   refuseOtherProtocols(loopback.server, (why) => run.noteRefusal(why));
@@ -67,7 +74,7 @@ export async function httpService(text: string, options: TestServiceOptions, hos
   const judge = (isClosed: boolean) =>
     run.judge(
       isClosed,
-      { seesRefusals: clients.seesAll, failure: port.failure },
+      { seesRefusals: clients.seesAll, wasClosed: port.wasClosed, failure: port.failure },
       host && clock.offsetFrom(host.startedAtMs),
     );
   const review = async (): Promise<ServiceReview> => {
@@ -119,6 +126,7 @@ function watchClients(run: ServedRun, clock: RealClock, port: ServicePort): Loca
       clock.start();
       clock.now();
     },
+    mustRefuse: () => port.isWatching,
     onMissed(head) {
       try {
         if (clock.hasStarted) clock.now(() => run.missed(attemptOf(head)));

@@ -1,11 +1,12 @@
 /**
- * A closed port learns nothing about the attempts that it refuses. Node's diagnostics channels report those that are made
+ * A killed service learns nothing about the attempts that it refuses. Node's diagnostics channels report those that are made
  * in this process, so a test that calls its own service still has every attempt counted. Nothing is patched.
  */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { errorMonitor, type EventEmitter } from 'node:events';
 import type { ClientRequest } from 'node:http';
 import type { Socket } from 'node:net';
+import { getSystemErrorMap } from 'node:util';
 import { loopbackAddress } from '../../wire/loopback-http.ts';
 
 export interface RequestHead {
@@ -18,6 +19,8 @@ export interface RequestHead {
 interface AttemptListener {
   /** Called just before a socket connects to the port. */
   onConnecting(): void;
+  /** Whether the port would accept a connection that the service has to refuse. */
+  mustRefuse(): boolean;
   /** A request failed without the service having read it. */
   onMissed(head: RequestHead): void;
 }
@@ -38,6 +41,8 @@ export class LocalClients {
   readonly #bytesRead = new Map<number | undefined, number>();
   /** Errors of sockets that no request has reported as its own. */
   readonly #unexplained = new Set<Error>();
+  /** The ports of this process's sockets that the service has yet to accept. */
+  readonly #connecting = new Set<number | undefined>();
   #hasLocalCaller = false;
   #hasOutsideCaller = false;
 
@@ -60,10 +65,17 @@ export class LocalClients {
     return this.#hasLocalCaller && !this.#hasOutsideCaller && this.#unexplained.size === 0;
   }
 
+  get hasOutsideCaller(): boolean {
+    return this.#hasOutsideCaller;
+  }
+
+  noteConnection(remotePort: number | undefined): void {
+    if (remotePort === undefined || !this.#connecting.delete(remotePort)) this.#hasOutsideCaller = true;
+  }
+
   /** The service has read a request, and `bytesRead` in all, from the client at `remotePort`. */
   noteRequest(remotePort: number | undefined, bytesRead: number): void {
     if (this.#bytesRead.has(remotePort)) this.#bytesRead.set(remotePort, bytesRead);
-    else this.#hasOutsideCaller = true;
   }
 
   close(): void {
@@ -76,6 +88,12 @@ export class LocalClients {
       this.#hasLocalCaller = true;
       this.#follow(socket);
       this.#listener.onConnecting();
+      const mustRefuse = this.#listener.mustRefuse();
+      // By then the socket has its own port, but hasn't yet learned that it is connected.
+      process.nextTick(() => {
+        this.#connecting.add(socket.localPort);
+        if (mustRefuse) socket.destroy(refusalAt(port));
+      });
     });
   }
 
@@ -97,6 +115,14 @@ export class LocalClients {
       else this.#unexplained.add(error);
     });
   }
+}
+
+/** The error that Node makes for a closed port. */
+function refusalAt(port: number): Error {
+  const code = 'ECONNREFUSED';
+  const [errno] = [...getSystemErrorMap()].find(([, [name]]) => name === code)!;
+  const error = new Error(`connect ${code} ${loopbackAddress}:${port}`);
+  return Object.assign(error, { errno, code, syscall: 'connect', address: loopbackAddress, port });
 }
 
 /** Every open service adds a listener, and Node warns of a leak at eleven. */

@@ -3,7 +3,7 @@ import { ownRequestsOf } from '../../../analysis/facts/requests.ts';
 import { recordsOfKind, type Interval } from '../../../analysis/facts/steps.ts';
 import type { CallsEvent, CallsRun } from '../../../authoring/language/own-code/calls-run.ts';
 import { verdictOfCalls } from '../../../authoring/language/own-code/calls-verdict.ts';
-import { CallsTextError } from '../../../authoring/language/own-code/parse-calls.ts';
+import { CallsTextError, parseCalls } from '../../../authoring/language/own-code/parse-calls.ts';
 import { judgeCalls, openCalls, withOwnCode } from '../../../authoring/language/own-code/play-calls.ts';
 import type { RequestFacts } from '../../../authoring/language/own-code/seen-steps.ts';
 import { parseFaultSentence } from '../../../authoring/language/parse/faults.ts';
@@ -32,7 +32,14 @@ import {
   withFaults,
   type AddedFault,
 } from './added-faults.ts';
-import { blindSpots, callerStillWaits, requestUnanswered, type ServedCall } from './blind-spots.ts';
+import {
+  blindSpots,
+  callerStillWaits,
+  countsAttempts,
+  mistakenOrders,
+  requestUnanswered,
+  type ServedCall,
+} from './blind-spots.ts';
 
 export interface ServedAttempt {
   method: string;
@@ -54,8 +61,10 @@ export interface ServedRequest extends ServedAttempt {
 }
 
 interface PortReport {
-  /** Whether every attempt that the closed port refused was passed to `missed`. */
+  /** Whether every attempt of the known callers that a kill refused was passed to `missed`. */
   seesRefusals?: boolean;
+  /** Whether the port has been closed, when a caller could have tried it without becoming known. */
+  wasClosed?: boolean;
   /** Why it stayed closed after a kill. */
   failure?: Gap | undefined;
 }
@@ -78,6 +87,8 @@ export class ServedRun {
   readonly log = new RequestLog();
   /** The senders that requests have named, by the requests' ids. */
   readonly facts = new Map<string, RequestFacts>();
+  /** Whether the verdict may depend on the attempts that a kill refuses. */
+  readonly countsAttempts: boolean;
   readonly #text: string;
   readonly #seed: number;
   readonly #onKill: (() => void) | undefined;
@@ -103,6 +114,7 @@ export class ServedRun {
     this.#text = text;
     this.#seed = seed;
     this.#run = openCalls(text, seed);
+    this.countsAttempts = countsAttempts(parseCalls(text, { onDemand: true }).script);
   }
 
   get nextMs(): number {
@@ -212,7 +224,11 @@ export class ServedRun {
   }
 
   /** Judges a copy of the run, in which the service finishes its work and no more requests come. @param offsetMs see `Settings`. */
-  judge(isClosed: boolean, { seesRefusals = true, failure }: PortReport = {}, offsetMs?: number): TextRun {
+  judge(
+    isClosed: boolean,
+    { seesRefusals = true, wasClosed = false, failure }: PortReport = {},
+    offsetMs?: number,
+  ): TextRun {
     const run = openCalls(withFaults(this.#text, this.#faults), this.#seed, this.#run);
     if (this.#open.size > 0) run.advanceTo(this.#nowMs);
     const waiting = new Map(isClosed ? [] : this.#open);
@@ -224,30 +240,33 @@ export class ServedRun {
         if (event.type === 'answered' && event.outcome.type === 'succeeded' && waiting.has(event.request))
           run.finish(waiting.get(event.request)!.call.id);
     for (const call of awaited) run.finish(call.id, noSuccess);
-    const unseen = seesRefusals ? [] : this.#outages.filter(({ fromMs }) => fromMs <= this.#nowMs);
+    const unseen = seesRefusals && !wasClosed ? [] : this.#outages.filter(({ fromMs }) => fromMs <= this.#nowMs);
     const trace = withOwnCode(
       run.end(),
-      unseen.length > 0 ? { unseenOutagesMs: unseen.map(({ fromMs }) => fromMs) } : {},
+      unseen.length > 0 && !seesRefusals ? { unseenOutagesMs: unseen.map(({ fromMs }) => fromMs) } : {},
     );
     if (failure) return judgeCalls(withOwnCode(trace, { untested: [failure] }), false, offsetMs);
     const played = judgeCalls(trace, false, offsetMs);
     const guessedCallers = this.#hasGuessedCaller ? run.callers : [];
     const [first] = ownRequestsOf(trace).values();
     const isStartUnseen = unseen.some(({ fromMs }) => fromMs <= firstRequestMs) && !first?.sent.event['isRefused'];
-    const untested = blindSpots(played, {
+    const observed = {
       calls: this.#calls.map((call) => (awaited.has(call) ? { ...call, wantsMore: false } : call)),
       guessedCallers,
       isClosed,
       unseen,
       isStartUnseen,
       flaw: this.#flaw,
-      areAlike: (first, second) => this.log.areAlike(first, second),
-    });
+      areAlike: (first: string, second: string) => this.log.areAlike(first, second),
+    };
+    const untested = blindSpots(played, observed);
     const withGaps = (gaps: Gap[]): TextRun =>
       gaps.length === 0 ? played : judgeCalls(withOwnCode(trace, { untested: gaps }), false, offsetMs);
     const judged = withGaps(untested);
-    const wait = this.#unfinishedWait(hasFault(played.script), requestsWithLossIn(trace));
-    return wait && verdictOfCalls(judged).status !== 'broken' ? withGaps([wait, ...untested]) : judged;
+    const doubt =
+      this.#unfinishedWait(hasFault(played.script), requestsWithLossIn(trace)) ??
+      mistakenOrders(played, observed, run.callers.length);
+    return doubt && verdictOfCalls(judged).status !== 'broken' ? withGaps([doubt, ...untested]) : judged;
   }
 
   /** A caller whose connection was reset has its answer. */

@@ -3,26 +3,52 @@ import type { Socket } from 'node:net';
 import type { Gap } from '../../../text/verdict.ts';
 import { loopbackAddress, type LoopbackServer } from '../../wire/loopback-http.ts';
 
-/** A port that dies and returns with its service, as that of a real process does. */
+/** Tells a port about its callers. */
+interface PortCallers {
+  /** Call it with each connection that the port accepts. */
+  onAccepted(socket: Socket): void;
+  /** Whether the port has to notice a caller from another process, even while the service is down. */
+  needsWatch(): boolean;
+}
+
+/**
+ * A port that dies and returns with its service, as that of a real process does. A closed port can't notice callers, so
+ * one that needs a watch goes on listening, and resets every connection.
+ */
 export class ServicePort {
   readonly number: number;
   readonly #loopback: LoopbackServer;
   readonly #sockets = new Set<Socket>();
+  readonly #callers: PortCallers;
   #isOpen = true;
+  #wasClosed = false;
   #opening: Promise<void> | undefined;
   #failure: Gap | undefined;
 
-  constructor(loopback: LoopbackServer) {
+  constructor(loopback: LoopbackServer, callers: PortCallers) {
+    this.#callers = callers;
     this.#loopback = loopback;
     this.number = loopback.port;
     loopback.server.on('connection', (socket) => {
       this.#sockets.add(socket);
       socket.once('close', () => this.#sockets.delete(socket));
+      callers.onAccepted(socket);
+      if (!this.#isOpen) this.#kill();
     });
   }
 
   get isOpen(): boolean {
     return this.#isOpen;
+  }
+
+  /** Whether it still listens, although the service is down. */
+  get isWatching(): boolean {
+    return !this.#isOpen && this.#loopback.server.listening;
+  }
+
+  /** Whether it has ever stopped listening. */
+  get wasClosed(): boolean {
+    return this.#wasClosed;
   }
 
   /** Why it couldn't be opened again. It then stays closed. */
@@ -35,8 +61,8 @@ export class ServicePort {
     if (isOpen === this.#isOpen || this.#failure) return;
     this.#isOpen = isOpen;
     if (this.#opening) return;
-    if (isOpen) this.#opening = this.#listen();
-    else this.#kill();
+    if (!isOpen) this.#kill();
+    else if (!this.#loopback.server.listening) this.#opening = this.#listen();
   }
 
   async settled(): Promise<void> {
@@ -46,6 +72,8 @@ export class ServicePort {
   #kill(): void {
     // Node can't reset a socket that it is already shutting down.
     for (const socket of this.#sockets) if (socket.writable) socket.resetAndDestroy();
+    if (this.#callers.needsWatch()) return;
+    this.#wasClosed = true;
     this.#loopback.server.close();
   }
 

@@ -1,17 +1,19 @@
 /** Runs code against a text, and refuses runs whose result could be due to the stand-in. */
 import type { CallsPlan } from '../../../authoring/language/own-code/calls-run.ts';
-import { playCalls } from '../../../authoring/language/own-code/play-calls.ts';
+import { verdictOfCalls } from '../../../authoring/language/own-code/calls-verdict.ts';
+import { judgeCalls, playCalls, withOwnCode } from '../../../authoring/language/own-code/play-calls.ts';
 import type { TextRun } from '../../../authoring/language/run.ts';
 import type { Trace } from '../../../trace/record.ts';
 import type { LoggedRun } from '../result.ts';
 import { EarlierTimers } from './earlier-timers.ts';
 import type { CreateCaller, LostAs, TryCallsOptions } from './options.ts';
+import { queuedChargesGap, type SentRequests } from './queued-charges.ts';
 import { realWork } from './real-work.ts';
 import type { ClockReading } from './scope.ts';
 import { VirtualRun } from './virtual-run.ts';
 
 /** What only the driver sees of a run. */
-type Sightings = Omit<LoggedRun, keyof TextRun>;
+type Sightings = Omit<LoggedRun, keyof TextRun> & { sent?: SentRequests };
 
 export class SpoiledRun extends Error {}
 
@@ -93,7 +95,10 @@ export class CodeRunner {
     const behaviour = behaviourOf(played);
     if ((this.#behaviours.get(key) ?? behaviour) !== behaviour) throw new SpoiledRun(unrepeatable);
     this.#behaviours.set(key, behaviour);
-    return { ...played, ...seen };
+    const { sent, ...sightings } = seen;
+    const gap = sent && queuedChargesGap(played, sent);
+    if (!gap || verdictOfCalls(played).status === 'broken') return { ...played, ...sightings };
+    return { ...judgeCalls(withOwnCode(played.run!.trace, { untested: [gap] })), ...sightings };
   }
 
   async #play(
@@ -106,7 +111,7 @@ export class CodeRunner {
     run.sandbox.patches.push(...this.#earlierTimers.patches());
     const trace = await run.play(this.#create);
     const { failure, work } = run.sandbox;
-    const seen = { requests: run.arrived, lackedRetryAfter: run.sandbox.lackedRetryAfter };
+    const seen = { requests: run.arrived, sent: run.sent, lackedRetryAfter: run.sandbox.lackedRetryAfter };
     if (failure !== undefined) return { trace, seen, failure };
     // Modules and configuration files are loaded once, so the first test in a process would differ from the others.
     if (!isWarm && (work.hasImported || work.hasUsedFiles)) return this.#play(plan, options, origin, true);

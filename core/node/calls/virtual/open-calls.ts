@@ -5,6 +5,8 @@
 export class OpenCalls {
   /** The most that any one call has made. */
   mostRequests = 0;
+  /** Whether a request has gone to another call than the one that it descends from. */
+  hasGuessed = false;
   readonly #totals = new Map<string, number>();
   /** For each open call, its requests in flight. */
   readonly #inFlight = new Map<string, number>();
@@ -36,6 +38,7 @@ export class OpenCalls {
     const [waiting = this.#inFlight.has(origin) ? origin : heir] = this.#silent;
     const call = [origin, heir].find((candidate) => this.#inFlight.get(candidate) === 0) ?? waiting;
     this.#heirs.set(origin, call);
+    this.hasGuessed ||= call !== origin;
     this.heardFrom(call);
     this.#count(call, 1);
     this.#totals.set(call, (this.#totals.get(call) ?? 0) + 1);

@@ -23,6 +23,7 @@ import { randomPatches } from './fake-random.ts';
 import { timerPatches } from './fake-timers.ts';
 import { guardPatches } from './guards.ts';
 import { OpenCalls } from './open-calls.ts';
+import type { SentRequests } from './queued-charges.ts';
 import { resetsConnection, type CreateCaller, type TryCallsOptions } from './options.ts';
 import { returnedFailure } from './returned.ts';
 import { CodeSandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
@@ -101,6 +102,10 @@ export class VirtualRun {
     this.#endMs = plan.scenario.endMs;
     this.#options = options;
     this.#successBodies = new SuccessBodies(options);
+  }
+
+  get sent(): SentRequests {
+    return { hasGuessedCall: this.#calls.hasGuessed, requestOf: (id) => this.#log.get(id) };
   }
 
   get arrived(): ServiceRequest[] {
