@@ -251,7 +251,7 @@ for (const type of ['module', 'commonjs'])
           'zootrope-service-figure',
           'zootrope-service-run',
         ],
-        'own verdict': ['passed', 'Fault: expire ana', 'Heal: expire ana'],
+        'own verdict': ['failed', 'Fault: expire ana', 'Heal: expire ana', 'zootrope-verdict'],
       }),
     });
     rmSync(folder, { recursive: true });

@@ -1,5 +1,6 @@
 /** Runs a copy of a Playwright project as its user would. */
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -29,11 +30,13 @@ export async function useFreePorts(folder: string, use: object): Promise<void> {
 export async function runPlaywright(folder: string, args: string[], env: object = {}): Promise<TitledResult[]> {
   const command = ['node_modules/playwright/cli.js', 'test', '--reporter', 'json', '--timeout', '120000', ...args];
   const child = spawn(process.execPath, command, { cwd: folder, env: { ...outsidePlaywright(), ...env } });
-  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr)]);
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);
   if (stdout === '') throw new Error(stderr);
   const { suites, errors } = JSON.parse(stdout) as JSONReport;
   if (errors[0]) throw new Error(`${errors[0].message}\n${stderr}`);
-  return suites.flatMap(resultsIn);
+  const results = suites.flatMap(resultsIn);
+  if (child.exitCode !== 0 && results.every(({ isExpected }) => isExpected)) throw new Error(stderr);
+  return results;
 }
 
 /**
@@ -57,8 +60,15 @@ export async function runFixtureProject(
   for (const each of ['playwright', 'xstate'])
     symlinkSync(join(root, 'node_modules', each), join(folder, 'node_modules', each));
   const remove = (): void => rmSync(folder, { recursive: true });
-  if (existsSync(join(folder, 'playwright.config.mjs')))
-    return { results: await runPlaywright(folder, [], { ...env, FIRST_PORT: await lastingPorts(5) }), remove };
+  const run = async (variables: object) => {
+    try {
+      return { results: await runPlaywright(folder, [], variables), remove };
+    } catch (error) {
+      remove();
+      throw error;
+    }
+  };
+  if (existsSync(join(folder, 'playwright.config.mjs'))) return run({ ...env, FIRST_PORT: await lastingPorts(5) });
   const port = await lastingPort();
   const server = `http://127.0.0.1:${port}`;
   const command = `node node_modules/zootrope/dist/core/node/cli.js serve --port 0 --control ${port}`;
@@ -69,8 +79,7 @@ export async function runFixtureProject(
     webServer: { command, url: `${server}/state` },
   };
   writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
-  const results = await runPlaywright(folder, [], { ZOO_SERVER: server, SERVICE_PORT: await lastingPort() });
-  return { results, remove };
+  return run({ ZOO_SERVER: server, SERVICE_PORT: await lastingPort() });
 }
 
 /** @param path of an attached figure. @returns the SVG that is saved beside it, whose text can be read. */

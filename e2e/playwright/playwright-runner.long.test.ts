@@ -75,6 +75,10 @@ test.each([
   expect(trace.some((text) => text.includes('"frame-snapshot"'))).toBe(true);
 });
 
+test('a test that asserts on a broken verdict still fails, and is told what to write instead', () => {
+  expect(errorsOf('an assertion on a broken verdict')).toMatch(/is broken.*with test.fail\(\)/);
+});
+
 test.each(['a broken check', 'an assertion of its own'])('test.fail accepts %s', (title) => {
   expect(resultOf(title)).toMatchObject({ status: 'failed', isExpected: true });
 });
@@ -93,5 +97,12 @@ test.each([
 test('a server that was started with other options is refused, and each of them is named', () => {
   expect(errorsOf('a server with other options')).toContain(
     'servers: 1 instead of 3 and tickTimeMs: 200 instead of 50',
+  );
+});
+
+test('a check that is broken outside our fixtures fails the run', { timeout: 240_000 }, async () => {
+  (await runFixtureProject('plain-test', {}, { WRITER: 'ana' })).remove();
+  await expect(runFixtureProject('plain-test', {}, { WRITER: 'bo' })).rejects.toThrow(
+    /was broken outside the tests of zootrope.playwright: one write by bo while ana held it/,
   );
 });

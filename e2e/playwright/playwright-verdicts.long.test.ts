@@ -21,7 +21,6 @@ test.each([
   'a verdict during a request is unknown until the answer',
   'a lost reply, and a caller that retries',
   'another request, and no loss',
-  'a missed fault that the verdict has shown',
   'a configured rule, and no request',
   'a configured rule that a fault does not put at risk',
   'no expectation, and no request',
@@ -41,7 +40,7 @@ test.each([
   expect(errorOf(title)).toContain(why);
 });
 
-test.each(['a retry without a key', 'a retry after the end of the test'])(
+test.each(['a retry without a key', 'a retry after the end of the test', 'a second charge that the verdict has shown'])(
   '%s charges twice, although the text expects nothing',
   (title) => {
     expect(errorOf(`no expectation, and ${title}`)).toContain('The same order is charged again');
@@ -70,6 +69,7 @@ test.each([
   ['beside a rival, as undefined', /can't tell whether POST \/charges came from bo.*Zootrope-Client/],
   ['no service at all', /has no service that could get them/],
   ['a fault after a look at the verdict', /did not happen: when anna holds .*Clients seen: ana/],
+  ['a missed fault that the verdict has shown', /did not happen: when anna holds /],
   ['nothing to do for the next holder', /No holder of \/lock sent POST \/charges, not even bo/],
   ['the loser stops, and raises an alert', /got POST \/alerts, which POST \/charges doesn't match/],
   ['a configured rule, and a fault that no request meets', /No request reached the service.*hits nothing/],

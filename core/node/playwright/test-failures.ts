@@ -1,14 +1,12 @@
 /**
- * Decides whether the end of a run fails its test. A broken or untested run does, with two exceptions: what the test has
- * read in a verdict is its own to judge, and a rule that many tests share doesn't fail those that are about something else.
+ * Decides whether the end of a run fails its test. A broken run always does. So does an untested one, unless it was about
+ * something else than a rule that many tests share.
  */
 import { holdsUnless, wordsOf, type Gap, type Verdict } from '../../text/verdict.ts';
 import type { ServiceReview } from '../calls/service-host.ts';
 import type { TrialReview } from '../serve/trial/trial-verdict.ts';
 
 interface ZooSetting {
-  /** The last review whose verdict the test has read. */
-  seen: TrialReview | undefined;
   /** Whether the ensemble outlives the test, so that its app may connect only when it has work. */
   hasSharedEnsemble: boolean;
   /** Whether the checks come from Playwright's configuration. */
@@ -18,22 +16,18 @@ interface ZooSetting {
 /** @param own gaps that only the fixture knows of. @returns why the ensemble fails the test, if it does. */
 export function zooFailure(
   { verdict, gaps }: TrialReview,
-  { seen, hasSharedEnsemble, isConfigured }: ZooSetting,
+  { hasSharedEnsemble, isConfigured }: ZooSetting,
   own: readonly Gap[],
 ): string | undefined {
-  const isNewlyBroken = verdict.claims.some(
-    (claim, at) => claim.verdict === 'broken' && seen?.verdict.claims[at]?.verdict !== 'broken',
-  );
-  if (isNewlyBroken) return verdict.why;
+  if (verdict.status === 'broken') return verdict.why;
   const isExcused = ({ code }: Gap): boolean =>
     code === 'not-exercised' ||
     (code === 'no-client' && hasSharedEnsemble) ||
     (code === 'lock-unused' && (hasSharedEnsemble || isConfigured));
-  return wordsOfGaps([...own, ...unseen(gaps, seen?.gaps).filter((gap) => !isExcused(gap))]);
+  return wordsOfGaps([...own, ...gaps.filter((gap) => !isExcused(gap))]);
 }
 
 interface ServiceSetting {
-  seen: ServiceReview | undefined;
   /** The text of the service. Faults that the test injects come after its last line. */
   text: string;
   /** Whether that text comes from Playwright's configuration. */
@@ -48,10 +42,10 @@ interface ServiceSetting {
 /** @param own gaps that only the fixture knows of. @returns why the service fails the test, if it does. */
 export function serviceFailure(
   { result, gaps, needsRequest }: ServiceReview,
-  { seen, text, isConfigured, isAskedFor, hasSharedEnsemble, hasZooFault }: ServiceSetting,
+  { text, isConfigured, isAskedFor, hasSharedEnsemble, hasZooFault }: ServiceSetting,
   own: readonly Gap[],
 ): string | undefined {
-  if (result.status === 'broken') return seen?.result.status === 'broken' ? undefined : result.why;
+  if (result.status === 'broken') return result.why;
   const isUnused = result.requests().length === 0;
   const lastLine = text.trimEnd().split('\n').length;
 
@@ -62,7 +56,7 @@ export function serviceFailure(
     return needsRequest ? isConfigured && !isAskedFor : isConfigured || hasSharedEnsemble || hasZooFault;
   }
 
-  const missing = [...own, ...unseen(gaps, seen?.gaps)];
+  const missing = [...own, ...gaps];
   if (missing.every(isExcused)) return undefined;
   // Even if the text needs no request, the lack of one explains why a fault hit nothing.
   return wordsOfGaps(missing.filter((gap) => gap.code === 'no-request' || !isExcused(gap)));
@@ -80,7 +74,7 @@ export interface RunSummary {
  * missed, or if the assertion could be about a verdict of “not tested”.
  *
  * @param seenStatus of the last verdict that the test has read.
- * @param failure why the run would fail a test that has read no verdict.
+ * @param failure why the run fails the test, if it does.
  */
 export function runSummary(
   status: Verdict['status'],
@@ -90,16 +84,6 @@ export function runSummary(
 ): RunSummary {
   const isSuspect = seenStatus === 'unknown' || gaps.some(({ code }) => code.startsWith('fault-'));
   return { isBroken: status === 'broken', untested: isSuspect ? failure : undefined };
-}
-
-/** A verdict that showed a gap once doesn't excuse a second one with the same words, as from a fault that is made again. */
-function unseen(gaps: readonly Gap[], seen: readonly Gap[] = []): Gap[] {
-  const shown = seen.map(({ says }) => says);
-  return gaps.filter(({ says }) => {
-    const at = shown.indexOf(says);
-    if (at >= 0) shown.splice(at, 1);
-    return at < 0;
-  });
 }
 
 function wordsOfGaps(gaps: readonly Gap[]): string | undefined {

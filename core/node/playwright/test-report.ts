@@ -15,17 +15,21 @@ import { withVisibleControls } from '../wire/terminal.ts';
 import type { ServiceListener } from './forward-requests.ts';
 import type { Arrival, TestStory } from './test-story.ts';
 
-interface ZooResult {
-  verdict: TestVerdict;
+interface RunResult {
   /** Why it fails the test, if it does. */
   failure: string | undefined;
+  /** The status of the last verdict that the test has read. */
+  seen: TestVerdict['status'] | undefined;
+}
+
+interface ZooResult extends RunResult {
+  verdict: TestVerdict;
   history: (startedAtMs: number) => Promise<TrialHistory>;
   draw: (context: TestContext) => Promise<TrialReport>;
 }
 
-interface ServiceResult {
+interface ServiceResult extends RunResult {
   verdict: CallsResult;
-  failure: string | undefined;
 }
 
 interface Results {
@@ -50,6 +54,9 @@ export interface TestReport extends ServiceHost {
   attach(): Promise<void>;
 }
 
+const howToExpectBroken =
+  'If the test is meant to show this bug, replace its assertion on the verdict with test.fail().';
+
 /** @param startedAtMs zero on the test's clock, in milliseconds since 1970. */
 export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now()): TestReport {
   const results: Results = { arrivals: new Map() };
@@ -58,11 +65,15 @@ export function testReport(testInfo: TestInfo, startedAtMs: number = Date.now())
   async function add(type: string, result: ZooResult | ServiceResult): Promise<void> {
     if (result.failure === undefined) return;
     if (testInfo.status === 'passed') results.cause = result;
-    const { verdict, failure } = result;
+    const { verdict, failure, seen } = result;
+    // The test may have failed by asserting on this very verdict.
+    if (!results.cause && testInfo.errors.some(({ message }) => message?.includes(failure))) return;
     // A test that failed early leaves things untested, which is no further error.
     if (results.cause || verdict.status === 'broken') {
       const hasStory = result === results.service || results.arrivals.size > 0;
-      fail(failure, (hasStory && (await storyOf(results, startedAtMs))?.text) || '');
+      const story = hasStory && (await storyOf(results, startedAtMs))?.text;
+      const needsAdvice = seen === 'broken' && results.cause === result && testInfo.expectedStatus === 'passed';
+      fail(failure, [story, needsAdvice && howToExpectBroken].filter(Boolean).join('\n\n'));
     }
     testInfo.annotations.push({ type, description: withVisibleControls(wrapped(failure)) });
   }

@@ -6,6 +6,8 @@ import { temporaryFolder } from '../recording/temporary-folder.ts';
 import { checksOf, ensembleEntries, wholeNumber, type TestEnsembleOptions } from '../serve/ensemble-options.ts';
 import { readClaim } from '../serve/trial/claim.ts';
 import { testSettings } from '../serve/trial/trial.ts';
+import { runPath } from '../serve/turns/protocol.ts';
+import { createRunFolder } from '../serve/turns/run-folder.ts';
 import type { ConfiguredServer } from '../serve/turns/take-turn.ts';
 import { checkOptions, strictOptions, type EntriesOf } from '../wire/check-options.ts';
 import { loopbackAddress } from '../wire/loopback-http.ts';
@@ -63,8 +65,8 @@ function startRecording(): void {
 }
 
 /**
- * Returns the parts of a Playwright configuration for an ensemble that all tests share. It starts no process, but changes
- * two things in the environment:
+ * Returns the parts of a Playwright configuration for an ensemble that all tests share. If a check is broken outside a test,
+ * the run exits with 1. The function starts no process, but changes two things in the environment:
  *
  * - Unless `ZOOTROPE_RECORD` is set, it points that variable to a temporary folder, which it removes after the run. Node
  *   processes under `webServer` then record their locks and retries for the reports of failed tests. To turn that off, set
@@ -84,11 +86,13 @@ export function zooConfig(options: ZooConfigOptions = {}): ZooConfig {
   const zooServer = `http://${loopbackAddress}:${port}`;
   const servicePort = port + 1;
   const serverPort = port + 2;
+  // Only the runner starts the server, and has an exit status that counts.
+  const isWorker = process.env['TEST_WORKER_INDEX'] !== undefined && process.send !== undefined;
   const internal = { _zooConfigured: { zooServer, servers, tickTimeMs, port: serverPort } satisfies ConfiguredServer };
   return {
     webServer: {
       command: `${ownCommand()} serve --control ${port} --port ${serverPort} --servers ${servers} --tick-time ${tickTimeMs}`,
-      url: `${zooServer}/state`,
+      url: zooServer + (isWorker ? '/state' : runPath + createRunFolder(check)),
     },
     use: {
       zooServer,

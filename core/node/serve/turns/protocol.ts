@@ -3,6 +3,7 @@
  *
  *   POST /turns           answers with its headers at once, and with a `TurnGrant` on one line when the turn begins
  *   POST /turns/ID/CALL   takes the argument of one of the `TurnCalls` as `{ value }`, and returns its result in the same form
+ *   GET /state?run=NAME   names the run's folder (run-folder.ts). Playwright sends it to learn whether the server is up
  *
  * A turn lasts as long as the first connection, so it ends even if its worker is killed.
  */
@@ -17,6 +18,7 @@ import type {
 import type { TrialReview } from '../trial/trial-verdict.ts';
 
 export const turnsPath = '/turns';
+export const runPath = '/state?run=';
 export const versionHeader = 'zootrope-version';
 /** The server's `SharedSettings`, as JSON. */
 export const settingsHeader = 'zootrope-settings';

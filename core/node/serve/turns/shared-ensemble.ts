@@ -8,12 +8,15 @@ import { checkEnsembleOptions, checksOf } from '../ensemble-options.ts';
 import { ensembleOf, type OpenEnsemble } from '../start-ensemble.ts';
 import type { TestFault } from '../trial/outcome.ts';
 import type { Trial } from '../trial/trial.ts';
+import { outsideWork } from './outside-work.ts';
 import { settingsHeader, versionHeader, type SharedSettings, type TurnCalls, type TurnGrant } from './protocol.ts';
 import { expireWhenGone, planRecovery } from './recovery.ts';
 
 export interface SharedEnsemble {
   /** The current test's trial, or the one between tests. */
   trial(): Trial;
+  /** From now on, a check of that run's configuration also applies outside its tests. */
+  addRun(name: string): void;
   /** Resolves when the turn is over. @throws {UsageError} at once, if this ensemble can't be shared. */
   lend(response: ServerResponse): Promise<void>;
   /** @throws {UsageError} */
@@ -28,13 +31,31 @@ export function sharedEnsemble(first: Trial, refusal?: string): SharedEnsemble {
   let missing: string[] = [];
   const { servers, tickTimeMs } = first;
   const settings: SharedSettings = { servers: servers.length, tickTimeMs, port: servers[0]!.port };
-  const restart = (checks: readonly string[] = []): Trial => (trial = trial.restart(checks));
+  const outside = outsideWork();
+  /** A test's checks go on until the ensemble has recovered. A test that has failed needs no second failure. */
+  let phase: 'outside' | 'test' | 'passed' = 'outside';
+  let turns = 0;
+  const judge = (): void => (phase === 'test' ? undefined : outside.judge(trial.claims, phase === 'passed'));
+  first.onApplied(judge);
+
+  /** @param checks those of a test. */
+  function restart(checks?: readonly string[]): Trial {
+    judge();
+    trial = trial.restart(checks ?? outside.checks());
+    phase = checks ? 'test' : 'outside';
+    return trial;
+  }
 
   async function runTurn(response: ServerResponse): Promise<void> {
     if (response.closed) return;
     const recovery = planRecovery(restart());
     let hasPassed = false;
-    current = { id: randomUUID(), calls: turnCalls(restart, () => void (hasPassed = true)) };
+    const onPassed = (): void => {
+      hasPassed = true;
+      if (phase === 'test') phase = 'passed';
+      judge();
+    };
+    current = { id: randomUUID(), calls: turnCalls(restart, onPassed) };
     const grant: TurnGrant = { id: current.id, connectString: trial.connectString, missing };
     response.write(`${JSON.stringify(grant)}\n`);
     await once(response, 'close');
@@ -47,11 +68,16 @@ export function sharedEnsemble(first: Trial, refusal?: string): SharedEnsemble {
 
   return {
     trial: () => trial,
+    addRun(name) {
+      // Every turn ends with a restart.
+      if (refusal === undefined && outside.addRun(name) && turns === 0) restart();
+    },
     async lend(response) {
       response.setHeader(versionHeader, version()).setHeader(settingsHeader, JSON.stringify(settings));
       if (refusal !== undefined) throw new UsageError(refusal);
       response.flushHeaders();
-      const turn = line.then(() => runTurn(response));
+      turns++;
+      const turn = line.then(() => runTurn(response)).finally(() => turns--);
       line = turn.catch(() => response.destroy());
       await line;
     },
