@@ -71,6 +71,16 @@ test.each([
   expect(await bank.verdict()).toMatchObject({ status, why: expect.stringContaining('can’t see') as string });
 });
 
+test.each(['expect 2 calls', ''])('a process that calls only during a kill keeps “%s” from passing', async (line) => {
+  const api = await started(`app calls api. ${line}`);
+  const kill = await api.fault('kill api');
+  await viaProcess(api.url);
+  await viaFetch(api.url);
+  await kill.heal();
+  expect(await viaFetch(api.url)).toBe(200);
+  expect(await api.verdict()).toMatchObject({ status: 'unknown', why: expect.stringContaining('can’t see') as string });
+});
+
 test('a port that watches for other processes refuses this one just as a closed port does', async () => {
   const errors: object[] = [];
   for (const claim of ['1 call', '1 charge']) {
