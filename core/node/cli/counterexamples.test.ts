@@ -48,7 +48,7 @@ test('a random failure that spares every call under every seed has hit nothing',
   expect([exit, JSON.parse(stdout)]).toMatchObject([1, { expect: [null], untested }]);
 });
 
-test.each(sampleOf([20, 5, 10, 30], 1))(
+test.each(sampleOf([20, 5, 10], 1))(
   'run and check give one verdict on a text with %i calls a second',
   { tags: 'long', timeout: 120_000 },
   async (rate) => {

@@ -102,10 +102,7 @@ function skipsWork({ run, inspected }: RunWithSequel, { line }: { line: number }
   return !run.records.some(
     (record) =>
       !failed.includes(participantOf(record.actor)) &&
-      codeEffects(record).some((effect) => {
-        const placed = effect.type === 'post' ? effect.message : effect;
-        return 'line' in placed && isNear(Number(placed.line));
-      }),
+      codeEffects(record).some((effect) => effect.type !== 'turnEnded' && 'line' in effect && isNear(effect.line)),
   );
 }
 

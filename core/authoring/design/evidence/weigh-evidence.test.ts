@@ -217,6 +217,12 @@ describe('every case needs its own fault to hit', () => {
   });
 });
 
+test('an error at the last step of a helper skips the rest of its caller', async () => {
+  const pay = ['async function pay() {', 'await bank.charge();', 'await bank.take(500);', '}'];
+  const work = 'at(0, app, async () => { for (const _ of [1, 2]) await pay(); });';
+  expect((await judged(...pay, work, once)).untested).toEqual([expect.stringContaining('App stops at line 4')]);
+});
+
 test('an error that a fault causes is part of the test', async () => {
   expect(await judged(twice, 'fault.fail(bank, app);', once)).toMatchObject({ looks: ['safe'], untested: [] });
 });

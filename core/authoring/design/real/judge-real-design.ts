@@ -15,8 +15,12 @@ export interface RealDesign extends Design<RealCase> {
   comparison: Comparison;
 }
 
-/** @param design loaded from the code in the trace's header. It must produce the trace's records. @throws {ProgramError} */
-export function judgeRealDesign(design: Design, trace: Trace): RealDesign {
+/**
+ * @param design loaded from the code in the trace's header.
+ * @param replays whether it produces the trace's records. If not, its simulation says nothing about that run.
+ * @throws {ProgramError}
+ */
+export function judgeRealDesign(design: Design, trace: Trace, replays: boolean): RealDesign {
   const { header } = trace;
   const parts = splitCases(trace.records);
   const cases = design.cases.map((each, index) => judgeRealCase(each, (parts[index] ?? []).map(withOneServer)));
@@ -39,7 +43,7 @@ export function judgeRealDesign(design: Design, trace: Trace): RealDesign {
   });
   return {
     cases,
-    ...(finished.length === cases.length ? withSimulation(judgement, design) : judgement),
+    ...(replays && finished.length === cases.length ? withSimulation(judgement, design) : judgement),
     comparison: joinComparisons(cases.map((each, index) => compareCase(each, { header, records: parts[index] ?? [] }))),
   };
 }

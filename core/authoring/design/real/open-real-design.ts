@@ -36,7 +36,7 @@ export async function openRealDesign(load: LoadDesign, trace: Trace): Promise<Op
     if (error instanceof AlteredTraceError) return { altered: error.message };
     throw error;
   }
-  const real = judgeRealDesign(design, trace);
+  const real = judgeRealDesign(design, trace, warning === undefined);
   const asRecorded: DesignDiagnostic[] = warning === undefined ? [] : [{ line: 1, message: `${warning}.` }];
   return { design, real: { ...real, warnings: [...asRecorded, ...real.warnings] } };
 }
