@@ -7,7 +7,7 @@ import { isDevServer } from './dev-server.ts';
 import { alertFor, type FenceOptions, provenFence, runsOf } from './fence-figure.ts';
 import type { Fence } from './fences.ts';
 import { tracedLines } from './includes/fence-locator.ts';
-import { isFile, locationIn, type SourceLine, textOf } from './includes/source-lines.ts';
+import { isFile, locationIn, type SourceLine } from './includes/source-lines.ts';
 import { componentsIn, figuresIn, mayHaveFigure } from './page-figures.ts';
 import { pictureUnder } from './picture-line.ts';
 import { pictureFailure, pictureFile, savedAt, stampedRun } from './picture-stamp.ts';
@@ -21,30 +21,38 @@ interface BuildOptions extends FenceOptions {
 /** @param file where the text is from. It may not exist. @throws {FenceError} with every failure, if `strict`. */
 export function checkBuiltPage(text: string, file: string, options: BuildOptions = {}): void {
   if (!mayHaveFigure(text)) return;
-  const lines = tracedLines(text, file);
-  checkBuiltLines(lines, file, options, (fence) => locationIn(lines, fence).file);
+  let traced: SourceLine[] | undefined;
+  const sources = (): SourceLine[] => (traced ??= tracedLines(text, file));
+  checkTracedPage({ text, file, sources, fileOf: (fence) => locationIn(sources(), fence).file }, options);
 }
 
-/** @param fileOf the file that a fence's `machine` or `design` is relative to. @throws {FenceError} */
-export function checkBuiltLines(
-  sources: readonly SourceLine[],
-  file: string,
-  options: BuildOptions,
-  fileOf: (fence: Fence) => string,
-): void {
+interface TracedPage {
+  text: string;
+  file: string;
+  /** Where each line is written. Finding out takes much memory, and most pages don't need it. */
+  sources: () => readonly SourceLine[];
+  /** The file that a fence's `machine` or `design` is relative to. */
+  fileOf: (fence: Fence) => string;
+}
+
+/** @throws {FenceError} */
+export function checkTracedPage({ text, file, sources, fileOf }: TracedPage, options: BuildOptions): void {
   const { strict = !isDevServer(), runModules } = options;
-  const text = textOf(sources);
-  const lines = sources.map((source) => source.text);
+  const lines = text.split(/\r\n?|\n/);
   const own = figuresIn(file, text);
   const components = componentsIn(file, text);
-  const figures = own.figures.map((figure) => ('before' in figure ? { ...figure, file: fileOf(figure) } : figure));
+  const figures = own.figures.map((figure) =>
+    'before' in figure
+      ? { ...figure, file: /(machine|design)\s*:/i.test(figure.text) ? fileOf(figure) : file }
+      : figure,
+  );
   const { checked } = checkFigures(
     { file, lines, figures: [...figures, ...components.figures], flawed: own.flawed, flaws: components.flaws },
     { ...runsOf(options), runModules, runFence: (fence, at) => provenFence(fence, { file: at }, options) },
   );
   const failures = checked.flatMap((result, at) => {
     const figure = figures[at];
-    const failure = statusOf(result) > 0 ? failuresOf(result, sources) : [];
+    const failure = statusOf(result) > 0 ? failuresOf(result, sources()) : [];
     if (!figure || !('before' in figure) || runStatus(result) > 0) return failure;
     return [...failure, ...stalePicture(figure, sources, lines, options)];
   });
@@ -75,12 +83,12 @@ function runFailures(result: Checked | PageDesign, place: TextLocation): string[
 
 function stalePicture(
   fence: Fence & { file: string },
-  sources: readonly SourceLine[],
+  sources: TracedPage['sources'],
   lines: readonly string[],
   { runModules, onFile }: BuildOptions,
 ): string[] {
   const picture = pictureUnder(lines, fence);
-  const source = picture && sources[picture.at]!;
+  const source = picture && sources()[picture.at]!;
   // Without the page's path, there is no folder to look in.
   if (!source || !isFile(source.file)) return [];
   const file = pictureFile(source.file, picture.path);

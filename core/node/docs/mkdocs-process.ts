@@ -3,10 +3,10 @@
  * request in JSON, and gets one line in reply. Warnings go to standard error.
  */
 import { createInterface } from 'node:readline';
-import { checkBuiltLines } from './built-page.ts';
+import { checkTracedPage } from './built-page.ts';
 import { checkOpeningLine, FenceError, fenceMarkup, type FenceOptions } from './fence-figure.ts';
 import { fenceFlaw, fenceKind, scanFences, type Fence } from './fences.ts';
-import type { SourceLine } from './includes/source-lines.ts';
+import { type SourceLine, textOf } from './includes/source-lines.ts';
 import type { PageSyntax } from './markdown.ts';
 import { pictureUnder } from './picture-line.ts';
 
@@ -91,7 +91,9 @@ function drawFence({ fence: { info, text, line }, file, origins, options }: Draw
 
 /** The paths in a fence are relative to the file that has its opening line. */
 function checkPage({ file, lines, options }: CheckRequest): Reply {
-  return replyOf((onFile) => checkBuiltLines(lines, file, { ...options, onFile }, ({ line }) => lines[line - 2]!.file));
+  const fileOf = ({ line }: Fence): string => lines[line - 2]!.file;
+  const page = { text: textOf(lines), file, sources: () => lines, fileOf };
+  return replyOf((onFile) => checkTracedPage(page, { ...options, onFile }));
 }
 
 for await (const line of createInterface(process.stdin)) {

@@ -28,7 +28,7 @@ export function fenceLocator(page: string): (text: string) => TextLocation | und
  * @returns the lines of the tool's text, each with the place where it is written. One that a template wrote gets its neighbour's.
  */
 export function tracedLines(text: string, page: string): SourceLine[] {
-  const given = linesOf(shownPath(page), text.trimEnd());
+  const given = linesOf(shownPath(page), text);
   if (!isFile(page)) return given;
   const written = withVitePressIncludes(linesOf(shownPath(page), readPage(page)), page);
   const places = new Map<string, number[]>();
