@@ -105,10 +105,9 @@ export function testSite({ folder, build, output, placements, sample }: SiteOpti
   });
 
   test.for(sampleOf(pageFailures, Math.min(sample, 1)))('$name stops the build', async ({ markdown, message }) => {
-    const { file } = falsified(
-      join(folder, 'fixtures'),
-      placements.find(({ claim }) => !claim)!,
-    );
+    // The end of a snippet's file may be in no page.
+    const placement = placements.find(({ claim, caption }) => !claim && !caption.includes('snippet'))!;
+    const { file } = falsified(join(folder, 'fixtures'), placement);
     const page = `${project!.read(file).trimEnd()}\n\n${markdown}\n`;
     const built = await project!.withFiles({ [file]: page }, () => project!.run(build));
     expect(built.status, built.output).toBeGreaterThan(0);
