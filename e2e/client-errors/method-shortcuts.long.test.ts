@@ -23,6 +23,7 @@ const asForm = { headers: { 'Content-Type': 'application/x-www-form-urlencoded' 
 const bodies = [order, {}, [order], 'a=5', null, Buffer.from('a'), new URLSearchParams('a=5')];
 const likeOptions = [
   { method: 'GET' },
+  { method: 'PUT', amount: 5 },
   { data: order },
   { body: 'hi' },
   { signal: 'buy' },
@@ -107,7 +108,7 @@ test('the caller can allow the repeats', async () => {
 test.for([
   [axios.post, [order, keyed]],
   [axios.get, [{ method: 'GET' }]],
-  [(url: string, { token: _, ...init }) => fetch(url, init), [{ token: 'own option', method: 'GET' }]],
+  [(url: string, init) => fetch(url, { ...init }), [{ method: 'GET' }]],
 ])('a cancelled call closes its connection (%#)', async ([send, args]) => {
   const stop = new AbortController();
   let closed: Promise<unknown> | undefined;

@@ -12,8 +12,9 @@
  *       besieged    ──after patience───────────────────────▶ deciding
  *
  * Further calls wait in a bounded FIFO queue. A call that finds the queue full, or waits too long, is answered `full`.
- * A cancelled call gives its place to the next. A bulkhead limits what a slow dependency can tie up, but also its
- * throughput: k permits and a service time S allow at most k/S calls per unit of time.
+ * A cancelled call gives its place to the next, unless its work is known to run on. A bulkhead limits what a slow
+ * dependency can tie up, but also its throughput: k permits and a service time S allow at most k/S calls per unit of
+ * time.
  *
  * Source: Nygard, Release It! (2007); resilience4j `Bulkhead` and `ThreadPoolBulkhead`, Polly's concurrency limiter,
  * cockatiel `bulkhead`. Needs the time.
@@ -21,7 +22,7 @@
 
 import { setup } from 'xstate';
 import { dueRows, emptyTable, oldestRow, rowOf, rowsOf, soonestMs, type CallTable } from '../call-table.ts';
-import { withoutId, withoutRow, withRow, type TableRow } from '../call-table.ts';
+import { withChangedRow, withoutId, withoutRow, withRow, type TableRow } from '../call-table.ts';
 import { forwardedCall, turnedAway, settled } from '../calls/layer.ts';
 import type { Call, Cancel, Outcome, Reconfigured, Settled, Addressed, LayerMessage, Asking } from '../calls/layer.ts';
 import {
@@ -72,7 +73,12 @@ interface Inside extends Asking {
   sinceMs: number;
   /** How many were inside when it came in, itself included. */
   inFlight: number;
+  /** Set once its caller has had an answer or has cancelled, while its work runs on. */
+  isAbandoned?: true;
 }
+
+/** Ends a call. With `keepsPlace`, the call's work is still running, and keeps its place until a further `cancel`. */
+type Ending<Event> = Clocked<Event> & { keepsPlace?: boolean };
 
 interface Waiting {
   asked: Call;
@@ -187,16 +193,20 @@ function come(places: BulkheadState, asked: Clocked<Call>): Step {
 }
 
 /** A call returns: its outcome goes up, and its place goes to the next waiter. */
-function leave(places: BulkheadState, { call: id, outcome, nowMs }: Clocked<Settled>): Step {
+function leave(places: BulkheadState, { call: id, outcome, nowMs, keepsPlace }: Ending<Settled>): Step {
   const ours = rowOf(places.inside, id);
-  if (!ours) return updates({ nowMs });
+  if (!ours || ours.item.isAbandoned) return updates({ nowMs });
   const known = learned(places, ours.item, outcome, nowMs);
-  const left = { ...places, ...known, nowMs, inside: withoutRow(places.inside, ours) };
+  const left = { ...places, ...known, nowMs, inside: ended(places.inside, ours, keepsPlace) };
   const next = admitted(left);
   return {
     change: Object.assign(known, next.change),
     effects: [settled(ours.item, outcome), ...next.effects, ...draws(left)],
   };
+}
+
+function ended(inside: CallTable<Inside>, row: TableRow<Inside>, keepsPlace: boolean | undefined): CallTable<Inside> {
+  return keepsPlace ? withChangedRow(inside, row, { ...row.item, isAbandoned: true }) : withoutRow(inside, row);
 }
 
 function jitter({ limit }: BulkheadState, { draw, nowMs }: Clocked<DrawResult>): Step {
@@ -211,17 +221,17 @@ function draws({ rule, limit }: BulkheadState): BulkheadEffect[] {
  * A call is cancelled: its place, inside or in the queue, goes to the next. A cancelled call says nothing about call
  * durations.
  */
-function takeBack(places: BulkheadState, { call: id, nowMs }: Clocked<Cancel>): Step {
-  const wasInside = rowOf(places.inside, id) !== undefined;
+function takeBack(places: BulkheadState, { call: id, nowMs, keepsPlace }: Ending<Cancel>): Step {
+  const ours = rowOf(places.inside, id);
   const next = admitted({
     ...places,
     nowMs,
-    inside: withoutId(places.inside, id),
+    inside: ours ? ended(places.inside, ours, keepsPlace) : places.inside,
     waiting: withoutId(places.waiting, id),
   });
   return {
     change: next.change,
-    effects: [...(wasInside ? [{ type: 'cancel', call: id } as const] : []), ...next.effects],
+    effects: [...(ours && !ours.item.isAbandoned ? [{ type: 'cancel', call: id } as const] : []), ...next.effects],
   };
 }
 

@@ -59,8 +59,8 @@ export interface RetryPolicy {
   retryOn: 'anything' | readonly string[];
   /**
    * Whether an attempt that may have taken effect is always repeated, or only if the call is idempotent or has a key.
-   * Without this option, an error that the work throws is retried. An attempt that a wrapper's timeout cut off isn't
-   * repeated, and neither is a request that the wrapper recognises as a write.
+   * Without this option, an ordinary error that the work throws is retried too, but not a timeout, a network error or
+   * an HTTP status, because those may follow a write.
    */
   whenUnsure: 'always' | 'ifIdempotent';
   /**

@@ -1,30 +1,26 @@
 /** Knows whether the work under a lock has really stopped. Aborting a signal only asks it to. */
 
-import { AsyncLocalStorage } from 'node:async_hooks';
-import { watchAttemptsWith, type WatchedAttempts } from './abandoned-attempts.ts';
-
-const current = new AsyncLocalStorage<GuardedWork | undefined>();
+import { currentOwner, type WorkOwner } from './running-work.ts';
 
 /** Work that takes this long to stop probably ignores its signal, and nothing else would explain why others have to wait. */
 const warnAfterMs = 30_000;
 
 /** One run of the work under a lock, with everything that it has started and then given up on. */
-export class GuardedWork {
+export class GuardedWork implements WorkOwner {
   readonly path: string;
-  /** The work of the lock around this one. */
-  readonly #outer = current.getStore();
+  /** The work of the lock or bulkhead around this one. */
+  readonly #outer = currentOwner!.getStore();
   readonly #running = new Set<Promise<unknown>>();
   readonly #onSettled: (() => void)[] = [];
   #isFinishing = false;
 
   constructor(path: string) {
     this.path = path;
-    watchAttemptsWith(watchAttempts);
   }
 
   /** Calls a part of the work, and counts it as running until its promise has settled. */
   run<T>(part: () => T): T {
-    const result = current.run(this, () => adopted(part()));
+    const result = currentOwner!.run(this, () => adopted(part()));
     if (result instanceof Promise) this.waitFor(result);
     return result;
   }
@@ -61,26 +57,6 @@ export class GuardedWork {
     if (this.#running.size === 0) for (const listener of this.#onSettled.splice(0)) listener();
   }
 }
-
-/** Attempts count only once they are abandoned, so that a call which the work left in the background doesn't keep the lock. */
-function watchAttempts(): WatchedAttempts {
-  const work = current.getStore();
-  if (!work) return outsideLocks;
-  const running = new Set<Promise<unknown>>();
-  return {
-    run(attempt) {
-      const result = current.run(work, () => adopted(attempt()));
-      if (!(result instanceof Promise)) return result;
-      running.add(result);
-      const forget = () => running.delete(result);
-      result.then(forget, forget);
-      return result;
-    },
-    abandon: () => running.forEach((attempt) => work.waitFor(attempt)),
-  };
-}
-
-const outsideLocks: WatchedAttempts = { run: (attempt) => current.run(undefined, attempt), abandon() {} };
 
 /** A thenable, such as a query builder, may start its work again at every call of `then`, so a real promise takes its place. */
 function adopted<T>(result: T): T {

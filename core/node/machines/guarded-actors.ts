@@ -1,39 +1,56 @@
 /**
- * Lets a lock wait for the promise actors of a machine that is its work. When XState stops a promise actor, it aborts the
- * signal and forgets the promise, so the machine has ended while its steps may still be running.
+ * Extends a lock to the actors of a machine that is its work. They see a loss at once, even right after a freeze. The lock
+ * also waits for their promises, which XState forgets when it stops an actor.
  */
 
 import { fromPromise, type AnyActorLogic, type AnyActorRef, type EventObject, type InspectionEvent } from 'xstate';
 import { isPromiseLogic, parentOf } from '../../kernel/xstate-internals.ts';
+import { inheritCheck } from '../client/checked-signal.ts';
 import type { GuardedWork } from '../client/guarded-work.ts';
+import { onAbort } from './on-abort.ts';
 
-const guards = new WeakMap<object, GuardedWork>();
+interface Guard {
+  work: GuardedWork;
+  /** The lock's signal. Reading it checks the clock, and stops the machine if the lock is in doubt. */
+  signal: AbortSignal;
+}
+
+const guards = new WeakMap<object, Guard>();
 const watchedSystems = new WeakSet<object>();
 
 /** Counts every promise actor that is created below `self`, or below a view of it, as a part of this work. */
-export function guardActorsBelow(self: AnyActorRef, work: GuardedWork): void {
-  if (!watchedSystems.has(self.system)) self.system.inspect(guardNewActor);
+export function guardActorsBelow(self: AnyActorRef, guard: Guard): void {
+  if (!watchedSystems.has(self.system)) self.system.inspect(guardActor);
   watchedSystems.add(self.system);
-  guards.set(self, work);
+  guards.set(self, guard);
 }
 
-/** XState reports an actor from its constructor, before the actor has used its logic to start. */
-function guardNewActor({ type, actorRef }: InspectionEvent): void {
-  if (type !== '@xstate.actor') return;
+/** XState reports an actor before the actor has used its logic to start, and an event before it is delivered. */
+function guardActor({ type, actorRef }: InspectionEvent): void {
+  if (type !== '@xstate.actor' && type !== '@xstate.event') return;
   const actor = actorRef as AnyActorRef & { logic: AnyActorLogic };
-  const work = guardAround(parentOf(actor));
-  if (work && isPromiseLogic(actor.logic)) actor.logic = guarded(actor.logic, work);
+  const guard = guardAround(parentOf(actor));
+  if (type === '@xstate.event') void guard?.signal.aborted;
+  else if (guard && isPromiseLogic(actor.logic)) actor.logic = guarded(actor.logic, guard);
 }
 
-function guardAround(actor: AnyActorRef | undefined): GuardedWork | undefined {
+function guardAround(actor: AnyActorRef | undefined): Guard | undefined {
   for (let view: object | null | undefined = actor; view; view = Object.getPrototypeOf(view) as object | null)
     if (guards.has(view)) return guards.get(view);
   return actor && guardAround(parentOf(actor));
 }
 
-function guarded(logic: AnyActorLogic, work: GuardedWork): AnyActorLogic {
+function guarded(logic: AnyActorLogic, { work, signal }: Guard): AnyActorLogic {
   const create = logic.config as (args: object) => Promise<unknown>;
-  const observed: AnyActorLogic = fromPromise((args) => work.run(() => create(args)));
+  const observed: AnyActorLogic = fromPromise((args) => {
+    // A machine that is in the middle of a step can't stop its actors, so the lock aborts this signal directly.
+    const own = new AbortController();
+    inheritCheck(own.signal, signal);
+    const stops = [args.signal, signal].map((source) => onAbort(source, () => own.abort(source.reason)));
+    if (signal.aborted) own.abort(signal.reason);
+    const output = work.run(async () => create({ ...args, signal: own.signal }));
+    return output.finally(() => stops.forEach((stop) => stop()));
+  });
   return {
     ...logic,
     start: observed.start!,

@@ -4,22 +4,27 @@ import { isErrorResponse, responseOf, statusOf } from '../wire/http-response.ts'
 import { meaningOf, type ErrorMeaning } from './policy-error.ts';
 
 export function isFailedResponse(result: unknown): boolean {
-  if (typeof result !== 'object' || result === null) return false;
+  return isFailure(result, false);
+}
+
+/** Some clients throw for a 304, although it is the normal answer to a conditional read. */
+export function isFailure(result: unknown, isThrown: boolean): boolean {
+  if (typeof result !== 'object' || result === null) return isThrown;
   try {
+    if (isThrown) return statusOf(result) !== 304;
     return isErrorResponse(result) || (!!responseOf(result).headers && errorOf(statusOf(result)) !== 'invalid');
   } catch {
     // A result can be anything, such as a proxy that refuses unknown fields.
-    return false;
+    return isThrown;
   }
 }
 
-/** No failure is `definite`, not even a refused connection: it may follow a redirect from a POST that took effect. */
 export function httpMeaningOf(answer: unknown): ErrorMeaning {
   const status = decisiveStatusOf(answer);
-  if (!status || (status < 300 && hasBrokenBody(answer))) return { ...meaningWithoutStatus(answer), definite: false };
+  if (!status || (status < 400 && hasBrokenBody(answer))) return { ...meaningWithoutStatus(answer), definite: false };
   const { headers } = responseOf(answer);
   const header = typeof headers?.get === 'function' ? headers.get('retry-after') : headers?.['retry-after'];
-  const retryAfterMs = delayOf(header ?? '');
+  const retryAfterMs = delayOf(String(header ?? ''));
   return { error: errorOf(status), definite: false, ...(retryAfterMs >= 0 && { retryAfterMs }) };
 }
 
@@ -30,11 +35,17 @@ export function httpMeaningOf(answer: unknown): ErrorMeaning {
 function decisiveStatusOf(answer: unknown): number | undefined {
   const status = statusOf(answer);
   const { $response, name } = Object(answer) as { $response?: object; name?: string };
+  if (status === 403 && isGoogleRateLimit(answer)) return 429;
   if (responseOf(answer) !== $response || errorOf(status) !== 'invalid') return status;
   return status === 404 || /^(Validation|Serialization)(Exception|Error)$/.test(name ?? '') ? status : undefined;
 }
 
-/** axios and got attach the response to an error that comes while they read its body. */
+function isGoogleRateLimit(answer: unknown): boolean {
+  const body = responseOf(answer).data as { error?: { errors?: { reason?: string }[] } } | undefined;
+  return /ratelimitexceeded$/i.test(String(body?.error?.errors?.[0]?.reason));
+}
+
+/** axios and got attach the response to an error that comes while they read its body, or follow its redirect. */
 function hasBrokenBody(error: unknown): boolean {
   return meaningOf(error).error !== 'error' || /aborted|premature|terminated|timeout/i.test((error as Error).message);
 }
@@ -68,7 +79,7 @@ export function defaultMeaningOf(answer: unknown): ErrorMeaning {
   if (!(answer instanceof Error) && isFailedResponse(answer)) return httpMeaningOf(answer);
   const status = decisiveStatusOf(answer) ?? 0;
   const plain = meaningOf(answer);
-  return status >= 400 ? { ...httpMeaningOf(answer), ...(plain.error !== 'error' && plain) } : plain;
+  return status >= 300 ? { ...httpMeaningOf(answer), ...(plain.error !== 'error' && plain) } : plain;
 }
 
 function errorOf(status = 200): string {
@@ -79,6 +90,9 @@ function errorOf(status = 200): string {
 
 /** @returns NaN unless it is a number of seconds or a date (RFC 9110). Dates are in GMT, even in the form that doesn't say so. */
 function delayOf(retryAfter: string): number {
+  // A proxy and its service may both set the header. The comma after a weekday separates no values.
+  const values = retryAfter.split(/(?<![a-z]{3}(?<!GMT)), */i);
+  if (values.length > 1) return Math.max(...values.map(delayOf));
   if (/^\d+(\.\d+)?$/.test(retryAfter)) return Number(retryAfter) * 1000;
   return Date.parse(retryAfter.replace(/:\d\d \d{4}$/, '$& GMT')) - Date.now();
 }

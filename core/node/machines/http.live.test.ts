@@ -39,7 +39,7 @@ test.for([fetch, throwing])('a 404 is not an outage, but a 502 is (%#)', async (
   await expect(call()).rejects.toMatchObject({ error: 'rejected' });
 });
 
-test.for([429, 503, reset])('a POST or PATCH without a key is sent once (%#)', async (reply) => {
+test.for([503, reset])('a POST or PATCH without a key is sent once (%#)', async (reply) => {
   const { url, bodies } = await serve(reply);
   await Promise.allSettled([
     request(url, post),
@@ -48,6 +48,44 @@ test.for([429, 503, reset])('a POST or PATCH without a key is sent once (%#)', a
     hedge(timeout(http(fetch)), { hedgingDelayMs: 0 })(url, post),
   ]);
   expect(bodies).toHaveLength(4);
+});
+
+test('a POST is sent again after a 429, unless that follows a redirect', async () => {
+  const direct = await serve(429, 200);
+  const redirected = await serve((response) => response.writeHead(303, { Location: '/receipt' }).end(), 429);
+  await request(direct.url, post);
+  await request(redirected.url, post);
+  expect([direct.bodies, redirected.bodies]).toEqual([
+    ['order', 'order'],
+    ['order', ''],
+  ]);
+});
+
+test.for([undefined, { a: 'b' }, [['a', 'b']], new Headers({ a: 'b' })])(
+  'the key of a call is sent (%#)',
+  async (headers) => {
+    const keys: unknown[] = [];
+    const { url } = await serve((response) => (keys.push(response.req.headers['idempotency-key']), reset(response)));
+    await expect(retry(fetch, atOnce).with({ key: 'order-7' })(url, { ...post, headers })).rejects.toThrow(
+      'fetch failed',
+    );
+    expect(keys).toEqual(['order-7', 'order-7', 'order-7']);
+  },
+);
+
+test('a key that can’t be added to a request allows no repeat', async () => {
+  const { url, bodies } = await serve(502);
+  await retry(http(postJson), atOnce).with({ key: 'order-7' })(url, { amount: 5 });
+  expect(bodies).toEqual(['{"amount":5}']);
+});
+
+test.for([
+  ['0', '60'],
+  ['0', new Date(Date.now() + 3_600_000).toUTCString()],
+  [new Date(Date.now() + 3_600_000).toUTCString(), '0'],
+])('of two Retry-After lines, the longer counts (%#)', async (lines) => {
+  const { url } = await serve((response) => response.writeHead(503, { 'Retry-After': lines }).end(), 200);
+  expect((await request(url)).status).toBe(503);
 });
 
 test('with a key, every attempt has the body, but a stream is sent once', async () => {
@@ -218,6 +256,12 @@ test.for<[string, (to: string, second: never) => Promise<Response>, unknown[], s
   ['data with the method POST', postJson, [{ method: 'POST' }], '{"method":"POST"}'],
   ['data with the method GET, before options', postJson, [{ method: 'GET' }, {}], '{"method":"GET"}'],
   ['a query string with the method PUT, before options', postQuery, [{ method: 'PUT' }, {}], 'method=PUT'],
+  [
+    'data with the method PUT and a field of its own',
+    postJson,
+    [{ method: 'PUT', amount: 5 }],
+    '{"method":"PUT","amount":5}',
+  ],
   ['a list', postJson, [[1, 2]], '[1,2]'],
   ['a form', postForm, [{ amount: '5' }], 'amount=5'],
   ['a form with a method of payment', postForm, [{ method: 'card' }], 'method=card'],

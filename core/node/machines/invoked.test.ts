@@ -89,7 +89,7 @@ test.each([
   [{ statusCode: 402 }, 1],
   [{ response: { status: 402 } }, 1],
   [{ status: 409, error: 'full', definite: true }, 3],
-  [{ status: 500 }, 3],
+  [{ status: 500 }, 1],
   [{ status: 1 }, 3],
 ])('an error with %j takes %i calls', async (fields, expected) => {
   let calls = 0;

@@ -21,7 +21,6 @@ import { httpCalls, type HttpWork } from './http.ts';
 import { circuitBreaker, retry, stackings, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
 import type { ActorClock } from './policy-clock.ts';
 import { followRetries, progressReporter, retryProgress, withProgress, type WorkProgress } from './progress.ts';
-import { isFinal, markFinal, marksSoFar } from './repeats.ts';
 import { isVisibleWrite } from './request-method.ts';
 import { Stack, type Prepare } from './work.ts';
 import { needingVersion5, requireVersion5 } from './xstate-version.ts';
@@ -108,19 +107,20 @@ export function withBreaker<Output, Input = NonReducibleUnknown>(
 function attemptOf(work: object, wrapper: string, given: StackOptions | undefined): Job {
   const run = runnerOf(work, wrapper);
   const prepareHttp = httpCalls.get(work);
-  const prepare: Prepare = (args, callerSignal) => {
+  const prepare: Prepare = (args, options) => {
     const invocation = args[0] as Invocation;
     const clock = clockOf(invocation.self.system);
     stack.host.clock.follow('now' in clock ? (clock as ActorClock) : undefined);
     let own: WorkProgress = {};
-    const request = prepareHttp?.([invocation.input], callerSignal);
+    const request = prepareHttp?.([invocation.input], options);
     return {
       onStep: followRetries((progress) => {
         own = progress;
         invocation.reportProgress(own);
       }),
-      signal: request?.signal ?? callerSignal,
+      signal: request?.signal ?? options.signal,
       evidence: request?.evidence ?? (isVisibleWrite(invocation.input) ? 'unsafe' : 'opaque'),
+      withoutEffect: request?.withoutEffect,
       discard: discardResponse,
       attempt(context) {
         const { signal, call } = context();
@@ -154,14 +154,11 @@ export function inside(invocation: Invocation, own: WorkProgress, signal: AbortS
 function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy<Job>) {
   const initial = retryProgress(stackings.get(policy)!.stacked!.layer, 'trying', 1);
   const logic = actorOf<Output, Input>(name, work, initial, async (invocation) => {
-    const since = marksSoFar();
     const output = await policy.with({ signal: invocation.signal })(invocation);
     if (!isFailedResponse(output)) return output;
     const response = responseOf(output);
     const status = statusOf(output);
-    const error = Object.assign(new Error(status ? `HTTP ${status}` : 'network error'), { response });
-    if (isFinal(output, since)) markFinal(error);
-    throw error;
+    throw Object.assign(new Error(status ? `HTTP ${status}` : 'network error'), { response });
   });
   stackings.set(logic, stackings.get(policy)!);
   return logic;
@@ -200,7 +197,7 @@ export function runnerOf(work: object, wrapper: string): Job {
       );
   if (!prepareHttp) return (invocation) => (work as Job)(withToken(invocation));
   return ({ input, signal }) =>
-    prepareHttp([input], undefined).attempt(() => ({ signal, call: '', connected() {}, progressed() {} }), [input]);
+    prepareHttp([input], {}).attempt(() => ({ signal, call: '', connected() {}, progressed() {} }), [input]);
 }
 
 export function isActorLogic(value: unknown): value is AnyActorLogic {

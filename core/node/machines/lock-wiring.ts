@@ -1,7 +1,8 @@
-import type { AnyActorRef, AnyMachineSnapshot } from 'xstate';
+import type { AnyActorRef, AnyEventObject, AnyMachineSnapshot } from 'xstate';
 import type { LockInput } from '../../machines/lock/lock.ts';
 import type { Submit } from '../../machines/session/events.ts';
 import type { Acl } from '../../zk/messages.ts';
+import { inThisContext } from '../client/caller-context.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
 import { withContenderName } from '../client/named-session.ts';
 import { RecipeLink } from '../client/recipe-link.ts';
@@ -27,6 +28,8 @@ export function lockWiring(
   onStuck: (state: string) => void = () => {},
 ): LockWiring {
   let attached: AnyActorRef | undefined;
+  // Others may share the session, and the lock's events start its owner's work.
+  const deliver = inThisContext((event: AnyEventObject) => attached?.send(event));
   const sessionId = () => session.getSnapshot().context.sessionId;
   const isStopped = () => session.getSnapshot().status !== 'active';
   const clientName = () => partsOf(session)?.name;
@@ -37,7 +40,7 @@ export function lockWiring(
     lease: () => partsOf(session)?.lease,
     isConnected: () => isConnected(session),
     sessionId,
-    deliver: (event) => attached?.send(event),
+    deliver,
     onStuck,
   });
 
@@ -45,9 +48,9 @@ export function lockWiring(
     attached = lock;
     const context = () => (lock.getSnapshot() as AnyMachineSnapshot).context as LockInput & { sessionId: string };
     // A lock waits for a session's id. It also gets that of an ended session, so that acquiring fails instead.
-    const introduce = () => lock.send({ type: 'connected', sessionId: sessionId() });
+    const introduce = () => deliver({ type: 'connected', sessionId: sessionId() });
     const end = (type: 'expired' | 'closed') => {
-      lock.send({ type });
+      deliver({ type });
       if (context().sessionId === '') introduce();
     };
     lock.on('submit', (submit: Submit) => {
@@ -70,9 +73,9 @@ export function lockWiring(
         lock.send({ type: 'suspended' });
       }),
       session.on('connected', (event) => {
-        if (!isIntruded) lock.send(event);
+        if (!isIntruded) deliver(event);
       }),
-      ...(['suspended', 'notified'] as const).map((type) => session.on(type, lock.send)),
+      ...(['suspended', 'notified'] as const).map((type) => session.on(type, deliver)),
       session.on('replied', (reply) => {
         if (reply.id.startsWith(`${context().as}/`)) link.replied(reply);
       }),

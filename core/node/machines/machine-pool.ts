@@ -6,6 +6,7 @@ import type { BreakerContext } from '../../machines/breaker/breaker.ts';
 import type { Layer } from '../../machines/stack/stack.ts';
 import { numbered } from '../../trace/append.ts';
 import type { StepRecord, TraceRecord, Typed } from '../../trace/record.ts';
+import { inThisContext } from '../client/caller-context.ts';
 import type { MachineRecording } from '../recorder/machine-recording.ts';
 import { recording } from '../recorder/recorder.ts';
 import { StackRecording } from '../recorder/stack-recording.ts';
@@ -110,7 +111,7 @@ export class MachinePool {
   readonly policies = new Map<string, StackedPolicy>();
   readonly #clock: Clock;
   readonly #kernel = new Kernel({});
-  readonly #stateListeners = new Set<(change: StateChange) => void>();
+  readonly #stateListeners = new Map<object, (change: StateChange) => void>();
   readonly #recordListeners: ((record: TraceRecord) => void)[] = [];
   #steps = 0;
   #recording: StackRecording | undefined;
@@ -189,11 +190,11 @@ export class MachinePool {
   }
 
   onRecord(listener: (record: TraceRecord) => void): void {
-    this.#recordListeners.push(listener);
+    this.#recordListeners.push(inThisContext(listener));
   }
 
   readonly subscribe = (listener: (change: StateChange) => void): (() => void) => {
-    this.#stateListeners.add(listener);
+    this.#stateListeners.set(listener, inThisContext(listener));
     return () => void this.#stateListeners.delete(listener);
   };
 
@@ -225,7 +226,7 @@ export class MachinePool {
       for (const listener of this.#recordListeners) listener(whole);
     }
     if (layer.kind === 'shared' && from !== '' && from !== to)
-      for (const listener of this.#stateListeners) listener({ policy, from, to, atMs: record.atMs });
+      for (const listener of this.#stateListeners.values()) listener({ policy, from, to, atMs: record.atMs });
   }
 }
 

@@ -78,7 +78,7 @@ describe('a circuit breaker', () => {
       Promise.resolve()
         .then(() => clock.increment(1500))
         .then(reply);
-    const guarded = withBreaker(slow, { minimumCalls: 1, permits: 1, openForMs: 5000 });
+    const guarded = withBreaker(slow, { minimumCalls: 1, permits: 1, openForMs: 5000, slowMs: 1000 });
     const logic = withRetry(guarded, { totalCalls: 1 });
     const call = () => toPromise(createActor(logic, { clock }).start()).catch(String);
     const afterRest = async () => {

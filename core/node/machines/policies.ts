@@ -107,8 +107,8 @@ const breakerOptions = wrapperOptions(
 );
 
 /**
- * Stops calling the function for a while once too many calls have failed or been slow. While the breaker is open, calls
- * fail with `rejected`.
+ * Stops calling the function for a while once too many calls have failed. While the breaker is open, calls fail with
+ * `rejected`.
  *
  * @param options Either {@link BreakerCorrectedOptions}, or a preset's complete rules, as in `{ rules: opossum() }`.
  * @returns a {@link CircuitBreaker}.
@@ -145,8 +145,7 @@ const retryOptions = wrapperOptions(
 
 /**
  * Calls the function again if it fails. The call fails with the last attempt's error, or with `timeout` if a time limit
- * ended it. An attempt that has timed out, and a request that writes, are repeated only if you have said that this is
- * safe.
+ * ended it. A request that may have written something is repeated only if you have said that this is safe.
  *
  * @see docs/machines/idempotency.md
  * @example
@@ -204,7 +203,10 @@ const bulkheadOptions = wrapperOptions({
   ...schemas.queueEntries,
 } satisfies EntriesFor<BulkheadInput>);
 
-/** Limits how many calls run at once. A call fails with `full` if the queue is full, or if it has waited too long. */
+/**
+ * Limits how many calls run at once. A call fails with `full` if the queue is full, or if it has waited too long. A call
+ * that times out or is cancelled keeps its place until your function has really stopped.
+ */
 export function bulkhead<F extends WorkFunction>(
   work: F,
   options: Without<BulkheadInput> & Pick<BulkheadInput, 'maxConcurrent'>,
@@ -318,7 +320,7 @@ interface Stacking {
 export const stackings = new WeakMap<object, Stacking>();
 
 /** The results of `with` that say whether a call may be repeated, and the wrappers around those, which have to obey that too. */
-const declarations = new WeakMap<object, boolean>();
+const declarations = new WeakMap<object, Pick<CallOptions, 'idempotent' | 'key'>>();
 
 /** The host runs the function itself, so a layer needs nothing real below it. */
 const bottom = layers.endpointLayer('');
@@ -344,10 +346,11 @@ function addPolicy<F extends WorkFunction>(
   const settings = combined(below.settings, own);
   const inherited = declarations.get(work);
   const caller = (given: CallOptions) => {
-    const options = inherited === undefined ? given : { ...given, idempotent: inherited && given.idempotent !== false };
+    const options = { ...inherited, ...given };
+    if (inherited?.idempotent === false) options.idempotent = false;
+    const { idempotent, key } = options;
     const call = (...args: unknown[]) => stack.ask(stacked, settings, args, options);
-    const declared = options.idempotent ?? (options.key === undefined ? undefined : true);
-    if (declared !== undefined) declarations.set(call, declared);
+    if (idempotent !== undefined || key !== undefined) declarations.set(call, { idempotent, key });
     return call;
   };
   const { subscribe, actors } = stack.host.machines;

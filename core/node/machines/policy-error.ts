@@ -53,37 +53,35 @@ export function cancelled(): PolicyError {
 }
 
 /**
- * What an error says about its call. `meaningOf` returns one. Without `meaningOf`, these rules apply:
+ * What an error says about its call. `meaningOf` returns one. Without `meaningOf`, an error that has its own `error` and
+ * `definite` is taken at its word. Any other error is not `definite`, and gets one of these classes:
  *
- * | the error has | class | `definite` |
- * | --- | --- | --- |
- * | its own `error` and `definite` | as given | as given |
- * | `status` 429 | `throttled` | yes |
- * | `status` 408 | `timeout` | no |
- * | any other `status` from 400 to 499 | `invalid` | no |
- * | `status` 500 or above | `unavailable` | no |
- * | `code` `ECONNREFUSED`, `ENOTFOUND` or `EAI_AGAIN` | `refused` | yes |
- * | `code` `ECONNRESET` or `EPIPE` | `reset` | no |
- * | `code` `ETIMEDOUT`, or `name` `TimeoutError` or `AbortError` | `timeout` | no |
- * | the type `ReferenceError`, or a code such as `ERR_INVALID_URL` for a request that can't be sent | `invalid` | no |
- * | anything else, such as a network code only in `cause` | `error` | no |
+ * | the error has | class |
+ * | --- | --- |
+ * | `status` 429, or Google's 403 for a rate limit | `throttled` |
+ * | `status` 408, `code` `ETIMEDOUT`, or `name` `TimeoutError` or `AbortError` | `timeout` |
+ * | any other `status` from 300 to 499 | `invalid` |
+ * | `status` 500 or above | `unavailable` |
+ * | `code` `ECONNREFUSED`, `ENOTFOUND` or `EAI_AGAIN` | `refused` |
+ * | `code` `ECONNRESET` or `EPIPE` | `reset` |
+ * | the type `ReferenceError`, or a code such as `ERR_INVALID_URL` for a request that can't be sent | `invalid` |
+ * | anything else, such as a network code only in `cause` | `error` |
  *
- * A returned response with the status 408, 429 or 5xx is a failure too, and so is `Response.error()`. Neither is
- * `definite`. Nor is any failure inside {@link http}, because it may follow a redirect from a POST that took effect.
+ * A returned response with the status 408, 429 or 5xx is a failure too, and so is `Response.error()`. A thrown 304 is no
+ * failure: it reaches the caller, and the wrappers count it as a success.
  *
- * The AWS SDK reports throttling as a 400 or 403, so its 4xx errors are retried and counted. Only its 404, and its
+ * The AWS SDK reports throttling as a 400 or 403, so its 4xx errors have the class `error`. Only its 404, and its
  * validation and serialization errors, are `invalid`.
  */
 export type ErrorMeaning = Pick<Failure, 'error' | 'definite' | 'retryAfterMs'>;
 
-/** The system errors that show what happened to the request. */
-const systemErrors: Record<string, ErrorMeaning> = {
-  ECONNREFUSED: { error: 'refused', definite: true },
-  ENOTFOUND: { error: 'refused', definite: true },
-  EAI_AGAIN: { error: 'refused', definite: true },
-  ECONNRESET: { error: 'reset', definite: false },
-  EPIPE: { error: 'reset', definite: false },
-  ETIMEDOUT: { error: 'timeout', definite: false },
+const systemErrors: Record<string, string> = {
+  ECONNREFUSED: 'refused',
+  ENOTFOUND: 'refused',
+  EAI_AGAIN: 'refused',
+  ECONNRESET: 'reset',
+  EPIPE: 'reset',
+  ETIMEDOUT: 'timeout',
 };
 
 /** How Node and its HTTP clients report a request that can't be sent as it is. */
@@ -102,9 +100,9 @@ export function meaningOf(thrown: unknown): ErrorMeaning {
   const status = statusOf(thrown);
   const later = typeof retryAfterMs === 'number' ? { retryAfterMs } : {};
   if (typeof error === 'string' && typeof definite === 'boolean') return { error, definite, ...later };
-  if (status === 429) return { error: 'throttled', definite: true, ...later };
+  if (status === 429) return { error: 'throttled', definite: false, ...later };
   if (status === 503) return { error: 'unavailable', definite: false, ...later };
   if (name === 'TimeoutError' || name === 'AbortError') return { error: 'timeout', definite: false };
   if (isMistake(thrown) || isMistake((thrown as Error).cause)) return { error: 'invalid', definite: false };
-  return (typeof code === 'string' && systemErrors[code]) || { error: 'error', definite: false };
+  return { error: systemErrors[String(code)] ?? 'error', definite: false };
 }

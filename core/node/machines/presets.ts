@@ -5,6 +5,7 @@ import * as breakers from '../../machines/breaker/libraries.ts';
 import * as rules from '../../machines/breaker/rules.ts';
 import * as budgets from '../../machines/retry/budget.ts';
 import { corrected, type RetryPolicy } from '../../machines/retry/policy.ts';
+import { ArgumentError } from '../wire/argument-error.ts';
 import { checkOptions, oneOf, strictOptions, type EntriesOf } from '../wire/check-options.ts';
 import {
   amount,
@@ -22,10 +23,18 @@ export function breakerCorrected(options: rules.BreakerCorrectedOptions = {}): r
   return correctedRules(checkOptions(strictOptions(breakerEntries), options, 'breakerCorrected: options'));
 }
 
-/** In production, a breaker stays open for up to a minute. The lessons' breaker tries again sooner, to keep their runs short. */
+/**
+ * The lessons' breaker knows how fast its service is, and tries again soon to keep their runs short. In production, a call
+ * is slow only if the user says so, and a trial call may take minutes, as one to a language model does.
+ */
 export function correctedRules(valid: rules.BreakerCorrectedOptions): rules.BreakerRules {
-  const { openForMs = { firstMs: 5000, factor: 2, maxMs: 60_000 } } = valid;
-  return rules.breakerCorrected({ ...valid, openForMs });
+  const { openForMs = { firstMs: 5000, factor: 2, maxMs: 60_000 }, slowMs } = valid;
+  if (slowMs === undefined && valid.slowShare !== undefined)
+    throw new ArgumentError('options.slowShare would have no effect; no call is slow unless you set slowMs');
+  const { deadlineMs = Number.isFinite(slowMs) ? Math.max(10_000, slowMs!) : 600_000 } = valid;
+  const chosen = rules.breakerCorrected({ ...valid, openForMs, deadlineMs });
+  if (slowMs === undefined) delete chosen.slowMs;
+  return chosen;
 }
 
 /**

@@ -133,17 +133,48 @@ test('an error that ended a write does not keep a later call from being retried'
   expect(starts).toBe(4);
 });
 
-test('a call that was never sent is retried even if it is not idempotent', async () => {
+test.for([
+  [{ error: 'refused', definite: true }, 3],
+  [{ code: 'ECONNREFUSED' }, 1],
+  [{ status: 429 }, 1],
+])('only its own word shows that a function had no effect: %j', async ([fields, expected]) => {
   let starts = 0;
-  const call = retry(() => (++starts < 3 ? fail({ code: 'ECONNREFUSED' }) : 'sent'), atOnce);
-  expect(await call.with({ idempotent: false })()).toBe('sent');
+  await Promise.allSettled([retry(() => (starts++, fail(fields)), atOnce).with({ idempotent: false })()]);
+  expect(starts).toBe(expected);
+});
+
+test.for([
+  new DOMException('late', 'TimeoutError'),
+  new TypeError('Failed to fetch'),
+  new Error('Connection terminated unexpectedly'),
+  new Error('could not pay', { cause: Object.assign(new Error('write'), { code: 'EPIPE' }) }),
+  new (class APIConnectionTimeoutError extends Error {})(),
+  Object.assign(new Error('4 DEADLINE_EXCEEDED'), { code: 4 }),
+  'Command timed out',
+])('%s is an unknown outcome, and is repeated only if that is safe', async (thrown) => {
+  let starts = 0;
+  const call = retry(() => (starts++, Promise.reject(thrown)), atOnce);
+  await Promise.allSettled([call()]);
+  expect(starts).toBe(1);
+  await Promise.allSettled([call.with({ idempotent: true })()]);
+  expect(starts).toBe(4);
+});
+
+test.for([
+  [403, 'userRateLimitExceeded', 3],
+  [403, 'forbidden', 1],
+])('a read that Google answers with %i %s is tried %i times', async ([status, reason, expected]) => {
+  let starts = 0;
+  const fields = { config: { headers: {} }, response: { status, data: { error: { errors: [{ reason }] } } } };
+  await Promise.allSettled([retry(() => (starts++, fail(fields)), atOnce)()]);
+  expect(starts).toBe(expected);
 });
 
 test.for<[string, () => unknown, number]>([
   ['throws an error of its own', fail, 3],
   ['throws a 404', () => fail({ status: 404 }), 1],
   ['throws a response with a 400', () => fail({ response: { status: 400 } }), 1],
-  ['throws a 500', () => fail({ statusCode: 500 }), 3],
+  ['throws a 500, perhaps for a POST', () => fail({ statusCode: 500 }), 1],
   ['throws a 429 with a distant Retry-After', () => fail({ status: 429, headers: { 'retry-after': '3600' } }), 1],
   ['returns a 503, perhaps for a POST', () => new Response(null, { status: 503 }), 1],
 ])('a function and an actor make as many attempts at work that %s', async ([, work, expected]) => {
@@ -207,10 +238,10 @@ describe('a breaker', () => {
 describe('a write that other code stands between', () => {
   const post = { method: 'POST' };
 
-  /** @returns how often a function that always fails with a 502 is called. */
+  /** @returns how often a function that always fails is called. */
   async function callsOf(call: (send: (...args: unknown[]) => Promise<never>) => unknown): Promise<number> {
     let calls = 0;
-    await Promise.allSettled([call(() => (calls++, fail({ status: 502 })))]);
+    await Promise.allSettled([call(() => (calls++, fail()))]);
     return calls;
   }
 

@@ -1,19 +1,20 @@
 /**
  * Works out how safe it is to repeat a call, for every wrapper and actor. The retry and hedge machines act on the result.
  *
- * | safety           | when                                                            | a call that may have taken effect is repeated |
- * | ---------------- | --------------------------------------------------------------- | --------------------------------------------- |
- * | `declared`       | the caller has said that it is safe                             | always                                        |
- * | `safeRequest`    | its method is idempotent, or it has an Idempotency-Key          | unless an answer shows that it was a write    |
- * | `unknownRequest` | `http` can't see its method                                     | if the client reports a safe request          |
- * | `opaque`         | nothing shows what the work does                                | after an error that the work has thrown       |
- * | `unsafe`         | it is a write without a key, or the caller has forbidden repeats | never                                         |
+ * | safety           | when                                                 | a call that may have taken effect is repeated |
+ * | ---------------- | ---------------------------------------------------- | --------------------------------------------- |
+ * | `declared`       | the caller has said that it is safe                  | always                                        |
+ * | `safeRequest`    | its method is idempotent, or it has a key            | unless an answer shows that it was a write    |
+ * | `unknownRequest` | `http` can't see its method                          | if the client reports a safe request          |
+ * | `opaque`         | nothing shows what the work does                     | unless its error comes from a possible write  |
+ * | `unsafe`         | it is a write without a key, or the caller forbids it | never                                        |
  */
 
 import type { RepeatableCall } from '../../machines/calls/may-repeat.ts';
-import { reportedSafety } from './request-method.ts';
+import { statusOf } from '../wire/http-response.ts';
+import { reportedSafety, type RequestSafety } from './request-method.ts';
 
-export type Safety = 'declared' | 'safeRequest' | 'unknownRequest' | 'opaque' | 'unsafe';
+export type Safety = 'declared' | 'unknownRequest' | 'opaque' | RequestSafety;
 
 /** What a call's own function and arguments show. A `singleUse` body, such as a stream, can't be sent twice whoever allows it. */
 export type Evidence = Exclude<Safety, 'declared'> | 'singleUse';
@@ -42,8 +43,11 @@ export function safetyOf(
   { allowsAny, needsProof }: RepeatSettings,
 ): Safety {
   if (evidence === 'singleUse' || idempotent === false) return 'unsafe';
-  if (idempotent || key !== undefined || (allowsAny && !needsProof)) return 'declared';
-  return evidence === 'opaque' && needsProof ? 'unsafe' : evidence;
+  if (idempotent || (allowsAny && !needsProof)) return 'declared';
+  // A request that we can see shows by itself whether it has the key.
+  if (evidence !== 'opaque') return evidence;
+  if (key !== undefined) return 'safeRequest';
+  return needsProof ? 'unsafe' : 'opaque';
 }
 
 export function isSafe(safety: Safety): boolean {
@@ -57,43 +61,59 @@ export function adviceAfterTimeout(safety: Safety, { retriesTimeouts }: RepeatSe
   return `, and may have taken effect; if it is safe to repeat, ${remedy}`;
 }
 
-/**
- * Whether another attempt may follow one that has ended with this result or error.
- * @param since `marksSoFar()` when the attempt began.
- */
-export function isRepeatable(safety: Safety, answer: unknown, isThrown: boolean, since: number): boolean {
+/** How an attempt has failed. */
+interface FailedAttempt {
+  answer: unknown;
+  isThrown: boolean;
+  /** The answer's class. */
+  error: string;
+  /** `marksSoFar()` when the attempt began. */
+  since: number;
+}
+
+/** Whether another attempt may follow one that may have taken effect. */
+export function isRepeatable(safety: Safety, { answer, isThrown, error, since }: FailedAttempt): boolean {
   if (safety === 'declared' || safety === 'unsafe') return safety === 'declared';
-  if (isFinal(answer, since)) return false;
-  if (sourcesOf(answer).some((source) => reportedSafety(source) === 'unsafe')) return false;
-  if (safety === 'unknownRequest') return reportedSafety(answer) === 'safeRequest';
-  return safety === 'safeRequest' || isThrown;
+  let isOrdinary = true;
+  // A program may wrap an error in its own, as with `new Error(message, { cause })`.
+  const sources = new Set([answer]);
+  for (const source of sources) {
+    const report = reportOn(source, since);
+    if (report === 'unsafe') return false;
+    if (report) continue;
+    isOrdinary &&= !comesFromRequest(source) && error !== 'timeout' && error !== 'reset';
+    const { cause, errors } = Object(source) as { cause?: unknown; errors?: unknown };
+    for (const inner of [cause, errors].flat()) if (inner) sources.add(inner);
+  }
+  if (safety === 'unknownRequest') return reportOn(answer, since) === 'safeRequest';
+  return safety === 'safeRequest' || (isThrown && isOrdinary);
+}
+
+/** How Node, browsers and their clients word a timeout or a network error. A match only stops a repeat, so it may be generous. */
+const networkWords =
+  /time(d[ _]?)?out|time out|deadline.?exceeded|abort(ed|error|_err)|connection|socket|network ?error|fetch failed|(failed to fetch|load failed|terminated)$|premature.close|\b(ECONN|EPIPE|ENOTFOUND|EAI_AGAIN|E(HOST|NET)UNREACH|UND_ERR_)/i;
+
+function comesFromRequest(source: unknown): boolean {
+  const { constructor, name, code, message = source } = Object(source) as Error & { code?: unknown };
+  const words = [constructor?.name, name, code, message].filter((part) => typeof part === 'string');
+  return (statusOf(source) ?? 0) >= 200 || networkWords.test(words.join(' '));
 }
 
 /** Each has the number of its latest mark. A program may throw one object again and again, so older marks must not count. */
-const finalAnswers = new WeakMap<object, number>();
+const markedAnswers = new WeakMap<object, { mark: number; safety: RequestSafety }>();
 let marks = 0;
 
 export const marksSoFar = (): number => marks;
 
-/**
- * Remembers that a call ended with this result or error, and wasn't safe to repeat. Other code may lie between two wrappers,
- * and the outer one would take the error for one that its own work has thrown.
- */
-export function markFinal(answer: unknown): void {
-  if (typeof answer === 'object' && answer !== null) finalAnswers.set(answer, ++marks);
+/** Remembers whether the call that ended with this answer was safe to repeat, because other code may lie between two wrappers. */
+export function markAnswer(answer: unknown, wasSafe: boolean): void {
+  if (answer === Object(answer))
+    markedAnswers.set(answer as object, { mark: ++marks, safety: wasSafe ? 'safeRequest' : 'unsafe' });
 }
 
-export function isFinal(answer: unknown, since: number): boolean {
-  return marks > since && sourcesOf(answer).some((source) => (finalAnswers.get(source) ?? 0) > since);
-}
-
-/** @returns the answer, and the errors and responses that a program has wrapped in it, as with `new Error(message, { cause })`. */
-function sourcesOf(answer: unknown): object[] {
-  const sources = new Set([answer]);
-  for (const source of sources) {
-    if (!(source instanceof Error)) continue;
-    const { cause, response, errors } = source as Error & { response?: unknown; errors?: unknown };
-    for (const inner of [cause, response, Array.isArray(errors) ? errors : []].flat()) sources.add(inner);
-  }
-  return [...sources].filter((source) => typeof source === 'object' && source !== null);
+/** @returns what an inner wrapper, or else the HTTP client, says of the request behind an error or a response. */
+function reportOn(source: unknown, since: number): RequestSafety | undefined {
+  const { response } = Object(source) as { response?: object };
+  const marked = markedAnswers.get(source as object) ?? markedAnswers.get(response!);
+  return marked && marked.mark > since ? marked.safety : (reportedSafety(source) ?? reportedSafety(response));
 }

@@ -6,7 +6,7 @@
 import { ArgumentError } from '../wire/argument-error.ts';
 import type { Evidence } from './repeats.ts';
 import { isPlain, isRequest, RequestCopier } from './request-copy.ts';
-import { hasKey, requestSafety, statesMethod } from './request-method.ts';
+import { hasKey, requestSafety, statesMethod, withKey } from './request-method.ts';
 
 export interface RequestArguments {
   evidence: Evidence;
@@ -18,27 +18,38 @@ export interface RequestArguments {
   forAttempt(signal: AbortSignal): unknown[];
 }
 
-/** @param isFetch whether the function is `fetch` itself, which takes options second, and sends a GET by default. */
-export function readArguments(args: readonly unknown[], isFetch: boolean): RequestArguments {
+/**
+ * @param isFetch whether the function is `fetch` itself, which takes options second, and sends a GET by default.
+ * @param key is added to the headers, if the request has options.
+ */
+export function readArguments(args: readonly unknown[], isFetch: boolean, key: string | undefined): RequestArguments {
   const [input, second, third] = args;
   // As in `axios({ url, method })`.
-  if (args.length === 1 && isPlain(input) && 'url' in input && isOptions(input)) return withOptions(args, 0);
-  if (isFetch) return withOptions(args, 1, 'GET');
+  if (args.length === 1 && isPlain(input) && 'url' in input && isOptions(input)) return withOptions(args, 0, key);
+  if (isFetch) return withOptions(args, 1, key, 'GET');
   // In `axios.post(url, data, options)`, the data may have any fields.
-  if (isPlain(third)) return isOptions(third) ? withOptions(args, 2) : withoutOptions(args);
+  if (isPlain(third)) return isOptions(third) ? withOptions(args, 2, key) : withoutOptions(args);
   const followsRequest = isRequest(input) && (second === undefined || isPlain(second));
-  return followsRequest || isOptions(second) ? withOptions(args, 1) : withoutOptions(args);
+  return followsRequest || isOptions(second) ? withOptions(args, 1, key) : withoutOptions(args);
 }
 
+/** The options of fetch, node-fetch, undici, axios, got and ky. One that is missing here costs a retry, but repeats nothing. */
+const optionNames = new Set(
+  `adapter agent allowAbsoluteUrls auth baseURL body bodyTimeout cache compress context cookieJar credentials data
+  decompress dispatcher duplex fetch follow followRedirect form headers headersTimeout hooks http2 httpAgent https
+  httpsAgent integrity json keepalive maxBodyLength maxContentLength maxRedirects method mode next onDownloadProgress
+  onUploadProgress params paramsSerializer parseJson password prefixUrl priority proxy query redirect referrer
+  referrerPolicy resolveBodyOnly responseEncoding responseType retry searchParams signal throwHttpErrors timeout
+  transformRequest transformResponse url username validateStatus window withCredentials`.split(/\s+/),
+);
+
+/** An object with a field that no client knows is data, unless it has a signal, which can't be sent. */
 function isOptions(value: unknown): boolean {
   const { headers, signal } = Object(value) as RequestInit;
-  return (statesMethod(value) && !isRemoteCall(value)) || hasKey(headers) || signal instanceof AbortSignal;
-}
-
-/** The body of a remote procedure call has a `method` too, such as `delete`. No HTTP client has these options. */
-function isRemoteCall(value: RequestInit): boolean {
-  const isLowerCase = value.method !== value.method!.toUpperCase();
-  return 'jsonrpc' in value || (isLowerCase && ['id', 'args', 'arguments'].some((name) => name in value));
+  if (signal instanceof AbortSignal) return true;
+  return (
+    (statesMethod(value) || hasKey(headers)) && Object.keys(value as object).every((name) => optionNames.has(name))
+  );
 }
 
 /** Data can have an HTTP method too, as a webhook's settings do. JSON can leave the signal out, but a form would contain it. */
@@ -51,7 +62,12 @@ const keptOutOfBodies: PropertyDescriptorMap = {
   },
 };
 
-function withOptions(given: readonly unknown[], at: number, defaultMethod?: string): RequestArguments {
+function withOptions(
+  given: readonly unknown[],
+  at: number,
+  key: string | undefined,
+  defaultMethod?: string,
+): RequestArguments {
   const copier = new RequestCopier();
   const args = given.map((argument, index) => (index < at ? copyOf(argument, index, copier) : argument));
   const init = copier.options(given[at] as RequestInit | undefined);
@@ -65,6 +81,7 @@ function withOptions(given: readonly unknown[], at: number, defaultMethod?: stri
     init.referrer ??= request.referrer;
     init.referrerPolicy ??= request.referrerPolicy;
   }
+  if (key !== undefined && !hasKey(init.headers)) init.headers = withKey(init.headers, key);
   const method = init.method ?? (Object(given[0]) as RequestInit).method ?? defaultMethod;
   const isKnown = method !== undefined || hasKey(init.headers);
   const evidence = isKnown ? requestSafety(method ?? '', init.headers) : 'unknownRequest';

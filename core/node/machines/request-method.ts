@@ -1,10 +1,10 @@
-/** Reads from a request whether it may be sent twice. Source: RFC 9110, "Idempotent Methods". */
+/** Reads from a request whether it may be sent twice. Sources: RFC 9110, "Idempotent Methods"; IANA's registry of methods. */
 
 import { isPlain, isRequest } from './request-copy.ts';
 
-type RequestSafety = 'safeRequest' | 'unsafe';
+export type RequestSafety = 'safeRequest' | 'unsafe';
 
-const idempotentMethods = /^(GET|HEAD|OPTIONS|PUT|DELETE)$/i;
+const idempotentMethods = /^(GET|HEAD|OPTIONS|TRACE|PUT|DELETE|QUERY|PROPFIND|REPORT|SEARCH)$/i;
 const writeMethods = /^(POST|PATCH)$/i;
 
 /** Whether the value has an HTTP method. Data can have a `method` too, such as `card`. */
@@ -29,13 +29,15 @@ function isUnkeyedWrite(value: unknown): boolean {
   return typeof value === 'object' && statesMethod(value) && requestSafety(value.method!, value.headers) === 'unsafe';
 }
 
-/** Goes by what was really sent, as axios, got and ky report it on an error or a response. */
+/** Goes by what was really sent, as axios, gaxios, got and ky report it on an error or a response. */
 export function reportedSafety(answer: unknown): RequestSafety | undefined {
   const { config, request } = Object(answer) as {
     config?: RequestInit;
     request?: RequestInit & { options?: RequestInit; redirectUrls?: unknown[] };
   };
-  const sent = [config, request?.options, request].find((each) => statesMethod(each) && each.headers);
+  const sent = [config?.headers && { ...config, method: config.method ?? 'GET' }, request?.options, request].find(
+    (each) => statesMethod(each) && each.headers,
+  ) as RequestInit | undefined;
   if (!sent) return undefined;
   const safety = requestSafety(sent.method!, sent.headers);
   // After a redirect, got reports the GET that may have followed a POST.
@@ -47,6 +49,14 @@ export function hasKey(headers: unknown): boolean {
   // An unset variable becomes the text "undefined".
   const isSet = (value: unknown) => !['', 'undefined', 'null'].includes(String(value).trim());
   return entriesOf(headers).some(([name, value]) => /^(x-)?idempotency-key$/i.test(String(name)) && isSet(value));
+}
+
+/** @param headers a copy, in any form that a client takes. */
+export function withKey(headers: RequestInit['headers'], key: string): NonNullable<RequestInit['headers']> {
+  const header = ['Idempotency-Key', key];
+  if (headers instanceof Headers) return new Headers([...headers, header] as [string, string][]);
+  if (!Array.isArray(headers)) return { ...headers, 'Idempotency-Key': key };
+  return [...headers, ...(typeof headers[0] === 'string' ? header : [header])] as [string, string][];
 }
 
 function entriesOf(headers: object): unknown[][] {

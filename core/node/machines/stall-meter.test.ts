@@ -24,9 +24,9 @@ function answersAfter(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** @returns the state of a breaker with the default rules, after a burst of 500 calls. */
+/** @returns the state of a breaker with a `slowMs` of 1 s, after a burst of 500 calls. */
 async function stateAfterBurst(work: () => Promise<void>, onAnswer = () => {}): Promise<string> {
-  const breaker = circuitBreaker(work);
+  const breaker = circuitBreaker(work, { slowMs: 1000 });
   const ended = Promise.allSettled(Array.from({ length: 500 }, () => breaker().then(onAnswer)));
   await vi.runAllTimersAsync();
   await ended;
@@ -55,14 +55,16 @@ test('a breaker opens if the calls of a burst that stalled the process are slow 
 });
 
 test('a single call that blocks the process is slow', async () => {
-  const breaker = circuitBreaker(() => block(1100), { minimumCalls: 2 });
+  const breaker = circuitBreaker(() => block(1100), { minimumCalls: 2, slowMs: 1000 });
   await breaker();
   await breaker();
   expect(breaker.state).toBe('open');
 });
 
 test('the breaker as an actor stays closed during a burst, and opens when its calls hang', () => {
-  const breaker = createActor(breakerMachine, { input: { name: 'breaker', rules: breakerCorrected() } }).start();
+  const breaker = createActor(breakerMachine, {
+    input: { name: 'breaker', rules: breakerCorrected({ slowMs: 1000 }) },
+  }).start();
   const passed: object[] = [];
   breaker.on('call', (call) => passed.push(call));
   for (let number = 0; number < 1000; number++) {

@@ -102,7 +102,10 @@ describe('under plain createActor', () => {
   });
 
   test.each([true, false])('a program may supply both itself; listening for draw: %s', (listens) => {
-    const { actor, time, errors, state } = run(breakerMachine, jittered);
+    const { actor, time, errors, state } = run(breakerMachine, {
+      ...jittered,
+      rules: { ...jittered.rules, halfOpen: { ...jittered.rules.halfOpen, deadlineMs: 10_000 } },
+    });
     if (listens) actor.on('draw', () => {});
     actor.send({ type: 'trip', nowMs: 1000 });
     if (listens) time.increment(5);
@@ -158,13 +161,28 @@ describe('withClock', () => {
     });
   });
 
-  test('restarts the timers of a restored actor', () => {
-    const snapshot = run(withClock(breakerMachine), timed(500), { type: 'trip' }).actor.getPersistedSnapshot();
+  test.for([breakerMachine, withClock(breakerMachine)])('a restored actor gets its timers back (%#)', (machine) => {
+    const snapshot = run(machine, timed(500), { type: 'trip' }).actor.getPersistedSnapshot();
     const clock = new SimulatedClock();
-    const restored = createActor(withClock(breakerMachine), { input: timed(500), snapshot, clock }).start();
+    const restored = createActor(machine, { input: timed(500), snapshot, clock }).start();
     clock.increment(500);
     expect(restored.getSnapshot().value).toHaveProperty('halfOpen');
   });
+
+  test.for([undefined, 7000, 2e12])(
+    'a restored retry times out and tries again, if the program’s time is %s',
+    (nowMs) => {
+      const input = {
+        name: 'retry',
+        ...retryCorrected({ whenUnsure: 'always', backoff: { kind: 'fixed', baseMs: 1000 } }),
+      };
+      const snapshot = run(retryMachine, input, { ...call, nowMs }).actor.getPersistedSnapshot();
+      const clock = new SimulatedClock();
+      const restored = createActor(retryMachine, { input, snapshot, clock }).start();
+      const states = [9999, 1, 1000].map((ms) => (clock.increment(ms), restored.getSnapshot().value));
+      expect(states).toEqual(['trying', 'waiting', 'trying']);
+    },
+  );
 
   test('shows the inspector the whole chart of a lock', async () => {
     const first = await new Promise((send) => {

@@ -1,17 +1,18 @@
 /** Connects a function to a stack of policies. Its results stay here; only their names pass through the machines. */
 
-import { failure, type Failure, type Outcome, type Settled } from '../../machines/calls/layer.ts';
+import { failure, isMadeFor, type Failure, type Outcome, type Settled } from '../../machines/calls/layer.ts';
 import type { RepeatableCall, RepeatableFailure } from '../../machines/calls/may-repeat.ts';
-import { watchAttempts, type WatchedAttempts } from '../client/abandoned-attempts.ts';
-import { abortDueSignals } from '../client/checked-signal.ts';
+import { callerContext, type CallerContext } from '../client/caller-context.ts';
+import { abortDueSignals, inheritCheck } from '../client/checked-signal.ts';
+import { currentOwner, RunningWork, type WorkOwner } from '../client/running-work.ts';
 import { contextTakers, explainMissingContext, type CallContext, type AnyFunction } from './call-context.ts';
 import { discardFailure } from './discard-response.ts';
 import { outside, PolicyHost, type CallProgress } from './host.ts';
-import { isFailedResponse } from './http-meaning.ts';
+import { isFailure } from './http-meaning.ts';
 import type { CallStep, StackedPolicy } from './machine-pool.ts';
 import { onAbort } from './on-abort.ts';
 import { cancelled, openForSlowness, PolicyError, type ErrorMeaning } from './policy-error.ts';
-import { adviceAfterTimeout, isFinal, isRepeatable, isSafe, markFinal, marksSoFar, safetyOf } from './repeats.ts';
+import { adviceAfterTimeout, isRepeatable, isSafe, markAnswer, marksSoFar, safetyOf } from './repeats.ts';
 import type { Evidence, RepeatSettings, Safety } from './repeats.ts';
 import { isVisibleWrite } from './request-method.ts';
 import { endsOnlyAttempt, expiryReason, followLimits, type LimitedCall, type TimeLimit } from './time-limits.ts';
@@ -34,7 +35,8 @@ export interface CallOptions {
    */
   idempotent?: boolean;
   /**
-   * The operation's idempotency key, which marks the call as safe to repeat. Your function must send the key itself.
+   * The operation's idempotency key, which marks the call as safe to repeat. Around `fetch` or {@link http}, it is sent
+   * as the header `Idempotency-Key`. Any other function must send the key itself.
    */
   key?: string;
 }
@@ -46,6 +48,8 @@ export interface PreparedCall {
   evidence: Evidence;
   /** @param context costs an AbortController, so it is made on demand. */
   attempt(context: () => CallContext, args: unknown[]): unknown;
+  /** The answers that prove that an attempt had no effect. Only `fetch` itself has those. */
+  withoutEffect?: WeakSet<object> | undefined;
   /** Frees a result or error that the caller will never see. */
   discard: (answer: unknown) => void;
   /** Replaces an error of the work with a clearer one. */
@@ -54,7 +58,7 @@ export interface PreparedCall {
   onStep?: (layer: CallStep['layer'], record: CallStep['record']) => void;
 }
 
-export type Prepare = (args: unknown[], signal: AbortSignal | undefined) => PreparedCall;
+export type Prepare = (args: unknown[], options: CallOptions) => PreparedCall;
 type Classifier = (thrown: unknown) => ErrorMeaning;
 
 export function plainCalls(work: AnyFunction): Prepare {
@@ -67,7 +71,7 @@ export function plainCalls(work: AnyFunction): Prepare {
     discard: discardFailure,
     explain: taker ? undefined : explainMissingContext,
   };
-  return (args, signal) => {
+  return (args, { signal }) => {
     const evidence = args.some(isVisibleWrite) ? 'unsafe' : 'opaque';
     return signal || evidence === 'unsafe' ? { ...usual, signal, evidence } : usual;
   };
@@ -81,9 +85,12 @@ interface PendingCall extends LimitedCall {
   isWaiting: boolean;
   safety: Safety;
   settings: RepeatSettings;
-  watched: WatchedAttempts | undefined;
-  /** The first of the attempts that a policy is waiting for. Most calls have one, and an array would take more memory. */
-  firstAttempt: Attempt | undefined;
+  /** Whatever the call runs of the user's code runs in here. */
+  asCaller: CallerContext;
+  /** The lock or bulkhead around the caller, which waits for the attempts that the call leaves behind. */
+  owner: WorkOwner | undefined;
+  /** Those that are still running. */
+  attempts: readonly Attempt[];
   /** The limit of the breaker that last rejected it, if slow calls had opened that breaker. */
   slowMs: number | undefined;
   /** The function's results and errors. */
@@ -103,8 +110,9 @@ interface Attempt {
   since: number;
   /** Only if the function takes a context. */
   controller: AbortController | undefined;
-  /** The next attempt at the same call. */
-  next: Attempt | undefined;
+  /** Whether a policy waits for its answer. */
+  isAwaited: boolean;
+  work: RunningWork;
 }
 
 /** A failure that names its attempt. A policy passes it on unchanged, or replaces it with its own. */
@@ -128,8 +136,14 @@ export class Stack {
     this.host = new PolicyHost({
       work: (call, cause) => this.#start(call, cause),
       stopWork: (call, limit) => {
-        const attempt = listed(this.#entryOf(call)?.firstAttempt).find((each) => each.call === call);
+        const attempt = this.#entryOf(call)?.attempts.find((each) => each.call === call);
         if (attempt) this.#abort(attempt, limit);
+      },
+      stillRunning: (call) => {
+        const running = this.#entryOf(call)?.attempts.filter(
+          (each) => each.work.isRunning && isMadeFor(each.call, call),
+        );
+        return running?.length ? Promise.all(running.map(({ work }) => work.stopped)) : undefined;
       },
       settled: (settled) => this.#answerCaller(settled),
       isAwaited: () => this.#waitingCallers > 0,
@@ -137,7 +151,8 @@ export class Stack {
         const caller = this.#callerOf(call);
         if (!caller) return undefined;
         const expired = followLimits(caller, layer, record);
-        caller.prepared.onStep?.(layer, record);
+        const { onStep } = caller.prepared;
+        if (onStep) caller.asCaller(() => onStep(layer, record));
         return expired;
       },
       rejected: (call, slowMs) => {
@@ -150,7 +165,7 @@ export class Stack {
   ask(policy: StackedPolicy, settings: RepeatSettings, args: unknown[], options: CallOptions): Promise<unknown> {
     return new Promise((resolve, reject) => {
       abortDueSignals();
-      const prepared = this.#prepare(args, options.signal);
+      const prepared = this.#prepare(args, options);
       const { signal } = prepared;
       signal?.throwIfAborted();
       const safety = safetyOf(prepared.evidence, options, settings);
@@ -164,8 +179,9 @@ export class Stack {
         leftMs: options.leftMs,
         limits: undefined,
         expired: undefined,
-        watched: watchAttempts(),
-        firstAttempt: undefined,
+        asCaller: callerContext(),
+        owner: currentOwner?.getStore(),
+        attempts: none,
         slowMs: undefined,
         answers: none,
         resolve,
@@ -180,7 +196,7 @@ export class Stack {
       if (options.leftMs !== undefined) call.leftMs = options.leftMs;
       if (safety === 'opaque') call.opaque = true;
       else call.idempotent = isSafe(safety);
-      if (safety === 'declared' && options.key !== undefined) call.key = options.key;
+      if (isSafe(safety) && options.key !== undefined) call.key = options.key;
       this.host.call(policy, call);
     });
   }
@@ -205,17 +221,25 @@ export class Stack {
     // After a freeze, the timer of this attempt may fire before that of a lock which has run out.
     abortDueSignals();
     const caller = this.#callerOf(call);
-    // The caller has cancelled, and this policy is about to learn that.
-    if (!caller) return;
-    const attempt: Attempt = { call, caller, from, cause, since: marksSoFar(), controller: undefined, next: undefined };
-    caller.firstAttempt = appended(caller.firstAttempt, attempt);
+    // If the caller has cancelled, the policy is about to learn that. After a timeout that abandons the call, it never does.
+    if (!caller) return queueMicrotask(() => this.#settle({ call, from, cause }, failure('cancelled', true)));
+    const work = new RunningWork(caller.owner);
+    const since = marksSoFar();
+    const attempt: Attempt = { call, caller, from, cause, since, controller: undefined, isAwaited: true, work };
+    caller.attempts = withItem(caller.attempts, attempt);
     if (caller.answers.length > 0) discardAnswers(caller, (earlier) => parentOf(earlier) === parentOf(call));
+    caller.asCaller(() => this.#run(attempt));
+  }
+
+  #run(attempt: Attempt): void {
+    const { call, caller } = attempt;
     const plain = () => caller.prepared.attempt(() => this.#contextOf(attempt), caller.args);
     const { recording } = this.host.machines;
     const run = recording ? recording.trying(caller, call, plain) : plain;
     let value: unknown;
     try {
-      value = caller.watched ? caller.watched.run(run) : run();
+      // Only a limit needs to own the work, and on Node 20 an owner slows down every promise of the process.
+      value = this.host.hasLimit && currentOwner ? currentOwner.run(attempt.work, run) : run();
       if (isPromise(value)) return this.#endWith(attempt, value);
     } catch (thrown) {
       return this.#fail(attempt, thrown);
@@ -226,9 +250,10 @@ export class Stack {
   #contextOf(attempt: Attempt): CallContext {
     const { call, cause } = attempt;
     const reporter = (type: CallProgress['type']) => () => {
-      if (isAwaited(attempt)) this.host.progress({ type, call }, cause);
+      if (attempt.isAwaited) this.host.progress({ type, call }, cause);
     };
     const { signal } = (attempt.controller ??= new AbortController());
+    if (attempt.caller.prepared.signal) inheritCheck(signal, attempt.caller.prepared.signal);
     return { signal, call, connected: reporter('connected'), progressed: reporter('progressed') };
   }
 
@@ -246,14 +271,19 @@ export class Stack {
 
   #end(attempt: Attempt, value: unknown, isThrown: boolean): void {
     const { call, caller, since } = attempt;
-    if (!this.#remove(attempt) || !caller.isWaiting) return caller.prepared.discard(value);
-    if (!isThrown && !isFailedResponse(value)) {
+    const isAwaited = attempt.isAwaited && caller.isWaiting;
+    attempt.isAwaited = false;
+    attempt.work.endPart();
+    if (attempt.work.isRunning) this.#removeLater(attempt);
+    else this.#remove(attempt);
+    if (!isAwaited) return caller.prepared.discard(value);
+    if (!isFailure(value, isThrown)) {
       caller.answers = withItem(caller.answers, { attempt: call, value, isThrown });
       return this.#settle(attempt, { type: 'succeeded', value: call });
     }
     const { reason, meaning } = classify(value, this.meaningOf);
-    const repeatable = isRepeatable(caller.safety, value, isThrown, since);
-    const definite = meaning.definite && !isFinal(value, since);
+    const repeatable = isRepeatable(caller.safety, { answer: value, isThrown, error: meaning.error, since });
+    const definite = meaning.definite || !!caller.prepared.withoutEffect?.has(value as object);
     const outcome: CausedFailure = { type: 'failed', ...meaning, definite, repeatable, cause: call };
     caller.answers = withItem(caller.answers, {
       attempt: call,
@@ -263,40 +293,50 @@ export class Stack {
     this.#settle(attempt, outcome);
   }
 
-  #settle({ call, from, cause }: Attempt, outcome: Outcome): void {
+  #settle({ call, from, cause }: Pick<Attempt, 'call' | 'from' | 'cause'>, outcome: Outcome): void {
     this.host.settle({ type: 'settled', call, to: from, outcome }, cause);
   }
 
-  /** @returns whether a policy was still waiting for the attempt. */
-  #remove(attempt: Attempt): boolean {
-    if (!isAwaited(attempt)) return false;
+  #remove(attempt: Attempt): void {
     const { caller } = attempt;
-    caller.firstAttempt = without(caller.firstAttempt, attempt);
-    if (!caller.isWaiting && !caller.firstAttempt) this.#pending.delete(caller.name);
-    return true;
+    caller.attempts = caller.attempts.length === 1 ? none : caller.attempts.filter((other) => other !== attempt);
+    this.#dropIfOver(caller);
+  }
+
+  /** A limit also waits for abandoned attempts. Without one, work that never ends must not keep its call in memory. */
+  #dropIfOver({ name, isWaiting, attempts }: PendingCall): void {
+    if (!isWaiting && !attempts.some(({ isAwaited }) => isAwaited || this.host.hasLimit)) this.#pending.delete(name);
+  }
+
+  #removeLater(attempt: Attempt): void {
+    void attempt.work.stopped.then(() => this.#remove(attempt));
   }
 
   #abort(attempt: Attempt, limit?: TimeLimit): void {
-    if (!this.#remove(attempt)) return;
+    if (!attempt.isAwaited) return;
+    attempt.isAwaited = false;
     const { caller, call, controller } = attempt;
+    this.#dropIfOver(caller);
     const reason = controller && cancelled();
     this.host.machines.recording?.abandoned(caller, call, limit !== undefined, reason);
     if (reason && limit) expiredLimits.set(reason, limit);
-    controller?.abort(reason);
+    if (controller) caller.asCaller(() => controller.abort(reason));
   }
 
   #cancel(policy: StackedPolicy, caller: PendingCall, reason: unknown): void {
     this.host.machines.recording?.cancelled(caller, reason);
     this.#forget(caller);
     discardAnswers(caller, () => true);
-    if (caller.firstAttempt && !isSafe(caller.safety)) markFinal(reason);
-    // A cancelled attempt says nothing about the service, but one that outlasts its caller's timeout has failed.
-    for (const attempt of (reason as Error | undefined)?.name === 'TimeoutError' ? listed(caller.firstAttempt) : []) {
-      if (!isAwaited(attempt)) continue;
-      this.#abort(attempt);
-      this.#settle(attempt, failure('timeout', false));
+    if (caller.attempts.length > 0 && !isSafe(caller.safety)) markAnswer(reason, false);
+    const limit = expiredLimits.get(reason as Error);
+    for (const attempt of caller.attempts) {
+      if (!attempt.isAwaited) continue;
+      // This doesn't wait for the policies, because the work may be reading its signal right now.
+      this.#abort(attempt, limit);
+      // A cancelled attempt says nothing about the service, but one that outlasts its caller's timeout has failed.
+      if ((reason as Error | undefined)?.name === 'TimeoutError') this.#settle(attempt, failure('timeout', false));
     }
-    this.host.cancel(policy, caller.name, expiredLimits.get(reason as Error));
+    this.host.cancel(policy, caller.name, limit);
     caller.reject(reason);
   }
 
@@ -310,12 +350,8 @@ export class Stack {
     // Until the next full collection, even an unreachable old object keeps the young ones that it refers to alive.
     caller.answers = none;
     const value = answer ? answer.value : policyErrorOf(outcome as Failure, caller);
-    if (
-      outcome.type === 'failed' &&
-      !outcome.definite &&
-      !((outcome as CausedFailure).repeatable ?? isSafe(caller.safety))
-    )
-      markFinal(value);
+    if (outcome.type === 'failed' && caller.safety !== 'opaque')
+      markAnswer(value, outcome.definite || ((outcome as CausedFailure).repeatable ?? isSafe(caller.safety)));
     if (!answer || answer.isThrown) caller.reject(value);
     else caller.resolve(value);
   }
@@ -323,44 +359,18 @@ export class Stack {
   #forget(caller: PendingCall): void {
     caller.isWaiting = false;
     this.#waitingCallers--;
-    if (!caller.firstAttempt) this.#pending.delete(caller.name);
+    this.#dropIfOver(caller);
     caller.stopListening?.();
-    caller.watched?.abandon();
+    // Only now do the attempts count, so that a call which the work has left in the background doesn't keep a lock.
+    for (const { work } of caller.attempts) if (work.isRunning) caller.owner?.waitFor(work.stopped);
   }
 }
 
 const none: readonly never[] = [];
 
-/** Most calls have one answer, and pushing to an empty array allocates room for seventeen. */
+/** Most calls have one attempt and one answer, and pushing to an empty array allocates room for seventeen. */
 function withItem<Item>(list: readonly Item[], item: Item): readonly Item[] {
   return list.length === 0 ? [item] : [...list, item];
-}
-
-function isAwaited(attempt: Attempt): boolean {
-  let awaited = attempt.caller.firstAttempt;
-  while (awaited && awaited !== attempt) awaited = awaited.next;
-  return awaited !== undefined;
-}
-
-function appended(first: Attempt | undefined, attempt: Attempt): Attempt {
-  let last = first;
-  while (last?.next) last = last.next;
-  if (last) last.next = attempt;
-  return first ?? attempt;
-}
-
-function without(first: Attempt | undefined, attempt: Attempt): Attempt | undefined {
-  if (first === attempt) return attempt.next;
-  let before = first;
-  while (before && before.next !== attempt) before = before.next;
-  if (before) before.next = attempt.next;
-  return first;
-}
-
-function listed(first: Attempt | undefined): Attempt[] {
-  const attempts: Attempt[] = [];
-  for (let attempt = first; attempt; attempt = attempt.next) attempts.push(attempt);
-  return attempts;
 }
 
 function policyErrorOf(outcome: Failure, { expired, slowMs, safety, settings }: PendingCall): PolicyError {

@@ -3,7 +3,7 @@
 interface AnyResponse {
   status?: unknown;
   statusCode?: unknown;
-  headers?: Partial<Pick<Headers, 'get'>> & { 'retry-after'?: string };
+  headers?: Partial<Pick<Headers, 'get'>> & { 'retry-after'?: string | string[] };
   body?: unknown;
   /** The body, in axios. */
   data?: unknown;

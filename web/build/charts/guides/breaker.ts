@@ -3,7 +3,7 @@ import { breakerCorrected } from '../../../../core/node/machines/presets.ts';
 import { formatDuration } from '../../../../core/text/duration.ts';
 import type { Guide } from './guide.ts';
 
-const { window, trips, slowMs, open, halfOpen } = breakerCorrected();
+const { window, trips, open, halfOpen } = breakerCorrected();
 const { windowMs } = window as Extract<WindowKind, { kind: 'time' }>;
 const [failures, slow] = trips as [ShareThreshold, ShareThreshold];
 const shortestWait = formatDuration(open.firstMs * (1 - open.jitter));
@@ -14,8 +14,8 @@ export const breakerGuide: Guide = {
   states: [
     {
       path: 'closed',
-      words: 'Calls go through. Failed and slow ones are counted in a sliding window.',
-      code: [`windowMs = ${formatDuration(windowMs)}`, `slowMs = ${formatDuration(slowMs!)}`],
+      words: 'Calls go through. Failed ones are counted in a sliding window, and slow ones if you set slowMs.',
+      code: [`windowMs = ${formatDuration(windowMs)}`],
       place: { row: 0, x: 12, width: 200 },
     },
     {
