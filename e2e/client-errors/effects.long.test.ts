@@ -136,10 +136,10 @@ async function play({ client, method, redirect, fault, wrapper, style, permissio
 const oneOf = (...values) => fc.constantFrom(...values);
 const combinations = fc
   .record({
-    client: oneOf('fetch', ...Object.keys(clients)),
+    client: oneOf('fetch', 'fetch', ...Object.keys(clients)),
     method: oneOf('GET', 'POST', 'POST', 'PATCH'),
     redirect: oneOf(0, 0, 0, 302, 303, 307),
-    fault: oneOf(...faults),
+    fault: oneOf('refused', 429, ...faults),
     wrapper: oneOf(...Object.keys(wrappers)),
     style: oneOf('http', 'http', ...Object.keys(styles)),
     permission: oneOf('none', 'none', 'none', 'forbidden', 'declared', 'key', 'header'),

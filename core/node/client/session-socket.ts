@@ -17,7 +17,6 @@ import { SharedWatches } from './shared-watches.ts';
 
 export interface SocketSettings {
   probeQuorum: boolean;
-  imitates?: false;
   /** Called when a connection ends, unless the client itself ended it. */
   onFailure?: (server: ServerAddress, failure: FailedAttempt) => void;
   keeper?: Keeper;

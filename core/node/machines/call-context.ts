@@ -47,15 +47,3 @@ export function withContext<Args extends unknown[], Result>(
   contextTakers.set(marked, work as unknown as ContextWork);
   return marked;
 }
-
-/** How V8 reports that a function has read a field of the context from a parameter that it didn't get. */
-const missingContext =
-  /^Cannot (destructure property '(signal|connected|progressed)' of '\w+' as it is undefined|read properties of undefined \(reading '(signal|connected|progressed)'\))/;
-
-/** @returns the error, or one that says what to do if the function seems to have expected a context without asking for it. */
-export function explainMissingContext(thrown: unknown): unknown {
-  if (!(thrown instanceof TypeError) || thrown instanceof ArgumentError || !missingContext.test(thrown.message))
-    return thrown;
-  const advice = "to get the wrapper's context, write withContext((context, ...args) => …)";
-  return new ArgumentError(`${thrown.message.replace(/\.$/, '')}; ${advice}`, { cause: thrown });
-}

@@ -1,7 +1,7 @@
 /** Frees the body of an HTTP response that nobody will read, which would otherwise keep its connection. */
 
 import { responseOf } from '../wire/http-response.ts';
-import { isFailedResponse } from './http-meaning.ts';
+import { isFailure } from './error-meaning.ts';
 import { PolicyError } from './policy-error.ts';
 
 interface NodeStream {
@@ -14,7 +14,7 @@ const isNodeStream = (value: unknown): value is NodeStream =>
 
 /** For a function that isn't known to make a new request each time. Its successes may come from a cache that others read. */
 export function discardFailure(answer: unknown): void {
-  if (isFailedResponse(answer)) discardResponse(answer);
+  if (isFailure(answer, false)) discardResponse(answer);
 }
 
 export function discardResponse(answer: unknown): void {

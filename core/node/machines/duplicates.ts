@@ -1,7 +1,8 @@
 /** Keeps a reply that one attempt caused in another from being taken for the answer. Source: IETF draft, "The Idempotency-Key HTTP Header Field". */
 
 import { statusOf } from '../wire/http-response.ts';
-import { meaningOf, PolicyError } from './policy-error.ts';
+import { classOf } from './error-meaning.ts';
+import { PolicyError } from './policy-error.ts';
 
 /** A write gets these if its duplicate is in progress, or has been applied. */
 const conflictStatuses = [409, 412];
@@ -37,5 +38,5 @@ export class WriteAttempts {
 }
 
 function neverConnected(error: unknown): boolean {
-  return [error, (error as Error | undefined)?.cause].some((candidate) => meaningOf(candidate).error === 'refused');
+  return [error, (error as Error | undefined)?.cause].some((candidate) => classOf(candidate) === 'refused');
 }

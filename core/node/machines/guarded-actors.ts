@@ -7,7 +7,7 @@ import { fromPromise, type AnyActorLogic, type AnyActorRef, type EventObject, ty
 import { isPromiseLogic, parentOf } from '../../kernel/xstate-internals.ts';
 import { inheritCheck } from '../client/checked-signal.ts';
 import type { GuardedWork } from '../client/guarded-work.ts';
-import { onAbort } from './on-abort.ts';
+import { whenAborted } from '../client/when-aborted.ts';
 
 interface Guard {
   work: GuardedWork;
@@ -46,7 +46,7 @@ function guarded(logic: AnyActorLogic, { work, signal }: Guard): AnyActorLogic {
     // A machine that is in the middle of a step can't stop its actors, so the lock aborts this signal directly.
     const own = new AbortController();
     inheritCheck(own.signal, signal);
-    const stops = [args.signal, signal].map((source) => onAbort(source, () => own.abort(source.reason)));
+    const stops = [args.signal, signal].map((source) => whenAborted(source, () => own.abort(source.reason)));
     if (signal.aborted) own.abort(signal.reason);
     const output = work.run(async () => create({ ...args, signal: own.signal }));
     return output.finally(() => stops.forEach((stop) => stop()));

@@ -17,7 +17,8 @@ export {
 export { withBreaker, withRetry, type WorkArgs } from './invoked.ts';
 export { progressOf } from './progress.ts';
 export { http } from './http.ts';
-export { PolicyError, type ErrorMeaning } from './policy-error.ts';
+export { PolicyError } from './policy-error.ts';
+export type { ErrorMeaning } from './error-meaning.ts';
 export { withContext, type CallContext } from './call-context.ts';
 export type { CallOptions } from './work.ts';
 export type { MoreSignatures } from './wrapper-types.ts';

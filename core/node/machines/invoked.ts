@@ -16,7 +16,7 @@ import { responseOf, statusOf } from '../wire/http-response.ts';
 import { contextTakers } from './call-context.ts';
 import { trackDescendants } from './descendants.ts';
 import { discardResponse } from './discard-response.ts';
-import { defaultMeaningOf, httpMeaningOf, isFailedResponse } from './http-meaning.ts';
+import { defaultMeaningOf, isFailure } from './error-meaning.ts';
 import { httpCalls, type HttpWork } from './http.ts';
 import { circuitBreaker, retry, stackings, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
 import type { ActorClock } from './policy-clock.ts';
@@ -135,8 +135,7 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
   };
   // A stack has one `meaningOf`, so another one needs a new stack.
   const below = isActorLogic(work) && !given?.meaningOf ? stackings.get(work) : undefined;
-  const stack: Stack =
-    below?.stack ?? new Stack(prepare, given?.meaningOf ?? (prepareHttp ? httpMeaningOf : defaultMeaningOf));
+  const stack: Stack = below?.stack ?? new Stack(prepare, given?.meaningOf ?? defaultMeaningOf);
   stackings.set(run, below ?? { stack, settings: stackings.get(work)?.settings });
   if (prepareHttp) httpCalls.set(run, prepareHttp);
   return run;
@@ -155,7 +154,7 @@ function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy
   const initial = retryProgress(stackings.get(policy)!.stacked!.layer, 'trying', 1);
   const logic = actorOf<Output, Input>(name, work, initial, async (invocation) => {
     const output = await policy.with({ signal: invocation.signal })(invocation);
-    if (!isFailedResponse(output)) return output;
+    if (!isFailure(output, false)) return output;
     const response = responseOf(output);
     const status = statusOf(output);
     throw Object.assign(new Error(status ? `HTTP ${status}` : 'network error'), { response });

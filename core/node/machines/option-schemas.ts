@@ -9,7 +9,7 @@ import type { RetryBudget } from '../../machines/retry/budget.ts';
 import type { RetryPolicy } from '../../machines/retry/policy.ts';
 import { formatValue } from '../wire/argument-error.ts';
 import { numberThat, oneOf, strictOptions, type EntriesOf } from '../wire/check-options.ts';
-import type { ErrorMeaning } from './policy-error.ts';
+import type { ErrorMeaning } from './error-meaning.ts';
 import type { CallOptions } from './work.ts';
 
 type Schema<Output> = v.GenericSchema<unknown, Output>;

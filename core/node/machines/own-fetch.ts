@@ -4,7 +4,7 @@
  */
 
 import { asyncHooks } from '../client/caller-context.ts';
-import { meaningOf } from './policy-error.ts';
+import { classOf } from './error-meaning.ts';
 
 /** The responses and errors for which there is that proof. */
 export const withoutEffect = new WeakSet<object>();
@@ -21,7 +21,7 @@ export async function fetchWithProof(send: () => unknown): Promise<unknown> {
     if (count.requests <= 1 && response?.status === 429 && !response.redirected) withoutEffect.add(response);
     return response;
   } catch (error) {
-    const isRefused = error instanceof TypeError && meaningOf(error.cause).error === 'refused';
+    const isRefused = error instanceof TypeError && classOf(error.cause) === 'refused';
     if (count.requests <= 1 && isRefused) withoutEffect.add(error);
     throw error;
   }

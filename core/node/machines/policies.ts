@@ -24,11 +24,10 @@ import type { TraceRecord } from '../../trace/record.ts';
 import { ArgumentError, refuse } from '../wire/argument-error.ts';
 import { checkOptions, oneOf, type EntriesOf } from '../wire/check-options.ts';
 import { contextTakers, type AnyFunction } from './call-context.ts';
-import { defaultMeaningOf, httpMeaningOf } from './http-meaning.ts';
+import { defaultMeaningOf, type ErrorMeaning } from './error-meaning.ts';
 import { httpCalls, requestsOf } from './http.ts';
 import type { StackedPolicy, StateChange } from './machine-pool.ts';
 import * as schemas from './option-schemas.ts';
-import type { ErrorMeaning } from './policy-error.ts';
 import { correctedRules } from './presets.ts';
 import { combined, type RepeatSettings } from './repeats.ts';
 import { plainCalls, Stack, type CallOptions } from './work.ts';
@@ -334,10 +333,7 @@ function addPolicy<F extends WorkFunction>(
 ): MoreSignatures<F> & Policy<F> {
   const requests = requestsOf(work);
   const below: Stacking = stackings.get(work) ?? {
-    stack: new Stack(
-      requests ?? plainCalls(work as AnyFunction),
-      meaningOf ?? (requests ? httpMeaningOf : defaultMeaningOf),
-    ),
+    stack: new Stack(requests ?? plainCalls(work as AnyFunction), meaningOf ?? defaultMeaningOf),
     hasContext: contextTakers.has(work),
   };
   const { stack } = below;
@@ -384,7 +380,7 @@ function ownOptions<Options extends Pick<StackOptions, 'meaningOf'>>(
   const meaningOf = stackings.get(work)?.stack.meaningOf ?? options.meaningOf ?? defaultMeaningOf;
   if (options.meaningOf && options.meaningOf !== meaningOf)
     throw ineffective(wrapper, 'meaningOf', 'give it to the innermost wrapper');
-  if (meaningOf === defaultMeaningOf || meaningOf === httpMeaningOf) checkErrorClasses(wrapper, options);
+  if (meaningOf === defaultMeaningOf) checkErrorClasses(wrapper, options);
   const own = Object.entries<unknown>(options).filter(
     ([name, value]) => value !== undefined && name !== 'meaningOf' && name !== 'onRecord',
   );

@@ -198,13 +198,6 @@ describe('a function gets the context only on request', () => {
     const remove = withContext(({ call }, id: string, force?: boolean) => [call, id, force]);
     expect(await retry(remove)('a')).toEqual(['call#1.1', 'a', undefined]);
   });
-
-  test.for([
-    (_id: string, { signal }: { signal: AbortSignal }) => signal,
-    (_id: string, context: { signal: AbortSignal }) => setImmediate().then(() => context.signal),
-  ])('one that expects it as its last argument is told what to write (%#)', async (work) => {
-    await expect(retry(work as (id: string) => unknown)('a')).rejects.toThrow('write withContext((context, ...args)');
-  });
 });
 
 describe('a breaker', () => {

@@ -174,11 +174,12 @@ describe('withClock', () => {
     (nowMs) => {
       const input = {
         name: 'retry',
-        ...retryCorrected({ whenUnsure: 'always', backoff: { kind: 'fixed', baseMs: 1000 } }),
+        ...all.retryCorrected({ whenUnsure: 'always', backoff: { kind: 'fixed', baseMs: 1000 } }),
       };
       const snapshot = run(retryMachine, input, { ...call, nowMs }).actor.getPersistedSnapshot();
       const clock = new SimulatedClock();
-      const restored = createActor(retryMachine, { input, snapshot, clock }).start();
+      const timersOnly = { setTimeout: clock.setTimeout.bind(clock), clearTimeout: clock.clearTimeout.bind(clock) };
+      const restored = createActor(retryMachine, { input, snapshot, clock: timersOnly }).start();
       const states = [9999, 1, 1000].map((ms) => (clock.increment(ms), restored.getSnapshot().value));
       expect(states).toEqual(['trying', 'waiting', 'trying']);
     },

@@ -5,13 +5,13 @@ import type { RepeatableCall, RepeatableFailure } from '../../machines/calls/may
 import { callerContext, type CallerContext } from '../client/caller-context.ts';
 import { abortDueSignals, inheritCheck } from '../client/checked-signal.ts';
 import { currentOwner, RunningWork, type WorkOwner } from '../client/running-work.ts';
-import { contextTakers, explainMissingContext, type CallContext, type AnyFunction } from './call-context.ts';
+import { whenAborted } from '../client/when-aborted.ts';
+import { contextTakers, type CallContext, type AnyFunction } from './call-context.ts';
 import { discardFailure } from './discard-response.ts';
 import { outside, PolicyHost, type CallProgress } from './host.ts';
-import { isFailure } from './http-meaning.ts';
+import { isFailure, type ErrorMeaning } from './error-meaning.ts';
 import type { CallStep, StackedPolicy } from './machine-pool.ts';
-import { onAbort } from './on-abort.ts';
-import { cancelled, openForSlowness, PolicyError, type ErrorMeaning } from './policy-error.ts';
+import { cancelled, openForSlowness, PolicyError } from './policy-error.ts';
 import { adviceAfterTimeout, isRepeatable, isSafe, markAnswer, marksSoFar, safetyOf } from './repeats.ts';
 import type { Evidence, RepeatSettings, Safety } from './repeats.ts';
 import { isVisibleWrite } from './request-method.ts';
@@ -52,8 +52,6 @@ export interface PreparedCall {
   withoutEffect?: WeakSet<object> | undefined;
   /** Frees a result or error that the caller will never see. */
   discard: (answer: unknown) => void;
-  /** Replaces an error of the work with a clearer one. */
-  explain?: ((thrown: unknown) => unknown) | undefined;
   /** Gets each step that a retry, timeout or hedge takes for this call. */
   onStep?: (layer: CallStep['layer'], record: CallStep['record']) => void;
 }
@@ -69,7 +67,6 @@ export function plainCalls(work: AnyFunction): Prepare {
     evidence: 'opaque',
     attempt: (context, args) => (taker ? taker(context(), ...args) : work(...args)),
     discard: discardFailure,
-    explain: taker ? undefined : explainMissingContext,
   };
   return (args, { signal }) => {
     const evidence = args.some(isVisibleWrite) ? 'unsafe' : 'opaque';
@@ -202,7 +199,7 @@ export class Stack {
   }
 
   #cancelOnAbort(policy: StackedPolicy, caller: PendingCall, signal: AbortSignal): void {
-    caller.stopListening = onAbort(signal, () => this.#cancel(policy, caller, signal.reason));
+    caller.stopListening = whenAborted(signal, () => this.#cancel(policy, caller, signal.reason));
   }
 
   /** Finds `call#3` for `call#3.1.2`. */
@@ -242,7 +239,7 @@ export class Stack {
       value = this.host.hasLimit && currentOwner ? currentOwner.run(attempt.work, run) : run();
       if (isPromise(value)) return this.#endWith(attempt, value);
     } catch (thrown) {
-      return this.#fail(attempt, thrown);
+      return this.#end(attempt, thrown, true);
     }
     this.#end(attempt, value, false);
   }
@@ -261,22 +258,20 @@ export class Stack {
   #endWith(attempt: Attempt, answer: PromiseLike<unknown>): void {
     answer.then(
       (value) => this.#end(attempt, value, false),
-      (thrown: unknown) => this.#fail(attempt, thrown),
+      (thrown: unknown) => this.#end(attempt, thrown, true),
     );
-  }
-
-  #fail(attempt: Attempt, thrown: unknown): void {
-    this.#end(attempt, attempt.caller.prepared.explain?.(thrown) ?? thrown, true);
   }
 
   #end(attempt: Attempt, value: unknown, isThrown: boolean): void {
     const { call, caller, since } = attempt;
-    const isAwaited = attempt.isAwaited && caller.isWaiting;
+    const { isAwaited } = attempt;
     attempt.isAwaited = false;
     attempt.work.endPart();
     if (attempt.work.isRunning) this.#removeLater(attempt);
     else this.#remove(attempt);
-    if (!isAwaited) return caller.prepared.discard(value);
+    if (!isAwaited || !caller.isWaiting) caller.prepared.discard(value);
+    // After a timeout that abandons the call, the policies inside it still wait, although the caller has gone.
+    if (!isAwaited) return;
     if (!isFailure(value, isThrown)) {
       caller.answers = withItem(caller.answers, { attempt: call, value, isThrown });
       return this.#settle(attempt, { type: 'succeeded', value: call });
