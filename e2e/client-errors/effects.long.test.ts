@@ -94,7 +94,7 @@ async function play({ client, method, redirect, fault, wrapper, style, permissio
     if (!isFollowUp) seen.keys.add(key);
     if (!isFollowUp && !isThrottled && method !== 'GET') effects.add(key ?? seen.requests);
     if (isThrottled) return reply(429);
-    if (!isFirst) return reply(200);
+    if (!isFirst || (fault === 'refused' && !redirect)) return reply(200);
     if (redirect && !isFollowUp) {
       // The redirect leads to the same address, so the refusal itself doesn't show that there was one.
       if (fault === 'refused') server.close();

@@ -31,9 +31,9 @@ export function correctedRules(valid: rules.BreakerCorrectedOptions): rules.Brea
   const { openForMs = { firstMs: 5000, factor: 2, maxMs: 60_000 }, slowMs } = valid;
   if (slowMs === undefined && valid.slowShare !== undefined)
     throw new ArgumentError('options.slowShare would have no effect; no call is slow unless you set slowMs');
-  const { deadlineMs = Number.isFinite(slowMs) ? Math.max(10_000, slowMs!) : 600_000 } = valid;
-  const chosen = rules.breakerCorrected({ ...valid, openForMs, deadlineMs });
+  const chosen = rules.breakerCorrected({ deadlineMs: Math.max(10_000, slowMs ?? 0), ...valid, openForMs });
   if (slowMs === undefined) delete chosen.slowMs;
+  if (!Number.isFinite(valid.deadlineMs ?? slowMs)) delete chosen.halfOpen.deadlineMs;
   return chosen;
 }
 

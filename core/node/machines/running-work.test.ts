@@ -107,6 +107,16 @@ test.for([1200, 15_000, 120_000])(
   },
 );
 
+test('trial calls that never end don’t keep a breaker half-open for ever', async () => {
+  const breaker = circuitBreaker((hangs) => (hangs ? new Promise(() => {}) : 'ok'));
+  const threeCalls = (hangs) => Promise.allSettled([breaker(hangs), breaker(hangs), breaker(hangs)]);
+  breaker.trip();
+  await vi.advanceTimersByTimeAsync(5000);
+  void threeCalls(true);
+  for (const ms of [601_000, 10_000]) await vi.advanceTimersByTimeAsync(ms).then(() => threeCalls(false));
+  expect(breaker.state).toBe('closed');
+});
+
 test('slowShare is refused without slowMs', () => {
   expect(() => breakerCorrected({ slowShare: 20 })).toThrow('unless you set slowMs');
 });

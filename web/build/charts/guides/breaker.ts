@@ -58,8 +58,7 @@ export const breakerGuide: Guide = {
       to: 'open',
       on: ['settled [reopens]', 'after deadline'],
       heading: 'too many trials fail',
-      words: `or are slow, or time runs out. The wait doubles, up to ${formatDuration(open.maxMs)}`,
-      code: [`deadlineMs = ${formatDuration(halfOpen.deadlineMs!)}`],
+      words: `or are slow, or outlast your deadlineMs. The wait doubles, up to ${formatDuration(open.maxMs)}`,
       route: { x: 492, width: 172 },
     },
     {
