@@ -197,7 +197,7 @@ test.each([
 });
 
 test('a stored figure with an ambiguous number is still drawn', async () => {
-  expect(await callZootrope('figure', saved('comma.md', fence(comma)))).toMatchObject({
+  expect(await callZootrope('figure', saved('comma.txt', comma))).toMatchObject({
     exit: 0,
     stdout: expect.stringContaining('<svg'),
     stderr: expect.stringContaining('could mean two things'),
