@@ -87,7 +87,7 @@ test('a port that watches for other processes refuses this one just as a closed 
     const bank = await started(`shop pays the bank. expect ${claim}`);
     await bank.fault('kill the bank');
     const socket = connect(bank.port, '127.0.0.1').on('connect', () => errors.push(new Error('connected')));
-    const [error] = (await once(socket, 'error')) as [Error & { port: number }];
+    const [error] = (await once(socket, 'error')) as [{ port: number; message: string }];
     errors.push({ ...error, port: error.port === bank.port, message: error.message.replace(`:${bank.port}`, '') });
   }
   expect(errors).toEqual([errors[1], errors[1]]);
