@@ -154,9 +154,10 @@ describe('a design on a real ZooKeeper', needs(startableZooKeeper), () => {
       '--steps',
     );
     const { steps, ...report } = JSON.parse(stdout) as { steps: object[] };
+    const claims = Array(2).fill({ simulated: 'broken', real: 'holds' });
     expect([exit, report]).toMatchObject([
-      0,
-      { expect: [true], comparison: { agrees: false }, warnings: [{ line: 2 }] },
+      1,
+      { expect: [false], comparison: { agrees: false, claims }, warnings: [{ line: 2 }] },
     ]);
     expect(steps.at(-1)).toMatchObject({ case: 'Second', text: 'ZooKeeper → App: [once]' });
     expect(JSON.parse((await zootrope('check', out, '--json')).stdout)).toEqual(report);

@@ -33,7 +33,7 @@ describe('on a server of its own', needs(startableZooKeeper), () => {
 const all = ['A', 'B', 'C'].map((name) => participant(name));
 all.forEach((one, index) => at(index * 500, one, async (me) => { await zk.create('/' + index); me.wrote = true; }));
 runUntil('5s');
-claim('C never writes.', () => !all[2].wrote);`,
+claim('C writes only after A.', () => !all[2].wrote || all[0].wrote);`,
     ],
     // The server miscounts connections that come at once, so one client has to connect again.
     [
