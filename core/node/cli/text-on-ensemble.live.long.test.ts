@@ -203,9 +203,8 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
     const result = await run(text);
     expect(result).toMatchObject({
       exit: 1,
-      expect: [null],
       untested: [{ code: 'unobserved' }],
-      comparison: { agrees: null },
+      comparison: { agrees: null, claims: [{ simulated: 'broken', real: 'unknown' }] },
     });
     expect(result.comparison.reasons.join()).toContain('granted a session timeout of 4 s, not 2 s');
     expect(JSON.stringify(result.assumed.map(({ says }) => says))).not.toMatch(/tickTime|network delay|server/);
@@ -221,7 +220,11 @@ describe.concurrent('a text on a real ZooKeeper', needs(javaZooKeeper), () => {
       ...one,
       hosts: relay.hostPort,
     }).finally(relay.close);
-    expect(result).toMatchObject({ exit: 1, expect: [false, null, null] });
+    expect(result).toMatchObject({
+      exit: 1,
+      expect: [false, false, null],
+      comparison: { claims: [{ real: 'broken' }, { real: 'unknown' }, { real: 'unknown' }] },
+    });
   });
 
   test('a run that loses its observer has no verdict', async () => {
