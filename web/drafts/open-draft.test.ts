@@ -14,7 +14,7 @@ const examples = ['ana takes /lock\nexpect no late write', 'web calls payments\n
 function createStorage(isFull: () => boolean): Storage {
   const methods = {
     getItem: (key: string): string | null => items[key] ?? null,
-    removeItem: (key: string): void => void delete items[key],
+    removeItem: (key: string): void => void Reflect.deleteProperty(items, key),
     setItem(key: string, value: string): void {
       if (isFull() && value.length > (items[key]?.length ?? 0)) throw new Error('The quota has been exceeded.');
       items[key] = value;
