@@ -126,7 +126,7 @@ test('a knob is turned while the run goes on, by asking an affected actor', asyn
 });
 
 test(
-  'a branch is named, kept, laid beside the run that it left, and removed',
+  'a branch is named, kept, laid beside the run that it left, and undone',
   { tag: '@engines' },
   async ({ page }) => {
     await openRun(page, 'two-holders/as-written', 1003);
@@ -150,8 +150,8 @@ test(
 
     await page.getByRole('button', { name: 'Stop comparing' }).click();
     await page.getByRole('button', { name: 'undo' }).click();
-    await expect(runs(page)).toBeHidden();
     await expect(page).not.toHaveURL(/do=|beside=/);
+    await expect(runs(page).getByRole('button')).toHaveText(['the run', 'Bo is not heard']);
   },
 );
 
