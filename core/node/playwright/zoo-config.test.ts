@@ -1,5 +1,18 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { zooConfig } from './zoo-config.ts';
+
+// A run's folder is removed on exit, which a worker of Vitest never reaches.
+beforeEach(() => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-config-'));
+  vi.stubEnv('TMPDIR', folder);
+  return () => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true });
+  };
+});
 
 test('every server gets a port after those of the control and the service', () => {
   expect(zooConfig({ port: 5000, servers: 3, service: 'shop pays the bank' })).toMatchObject({
@@ -34,7 +47,6 @@ test.each([
   const proxyVariables = () => Object.entries(process.env).filter(([name]) => /_proxy$/i.test(name));
   for (const name of ['no_proxy', 'NO_PROXY', ...proxyVariables().map(([name]) => name)]) vi.stubEnv(name, undefined);
   for (const [name, value] of Object.entries(given)) vi.stubEnv(name, value);
-  onTestFinished(() => void vi.unstubAllEnvs());
   // Each worker loads the configuration again.
   zooConfig();
   zooConfig();
