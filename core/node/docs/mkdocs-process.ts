@@ -71,10 +71,10 @@ function findFences(page: string): FoundFence[] {
   return found;
 }
 
-function replyOf(work: (onFile: (file: string) => void) => string | void): Reply {
+function replyOf(work: (onFile: (file: string) => void) => string | undefined): Reply {
   const files: string[] = [];
   try {
-    return { html: work((file) => files.push(file)) ?? undefined, files };
+    return { html: work((file) => files.push(file)), files };
   } catch (error) {
     if (!(error instanceof FenceError)) throw error;
     return { error: error.message, files };
@@ -93,7 +93,10 @@ function drawFence({ fence: { info, text, line }, file, origins, options }: Draw
 function checkPage({ file, lines, options }: CheckRequest): Reply {
   const fileOf = ({ line }: Fence): string => lines[line - 2]!.file;
   const page = { text: textOf(lines), file, sources: () => lines, fileOf };
-  return replyOf((onFile) => checkTracedPage(page, { ...options, onFile }));
+  return replyOf((onFile) => {
+    checkTracedPage(page, { ...options, onFile });
+    return undefined;
+  });
 }
 
 for await (const line of createInterface(process.stdin)) {
