@@ -102,7 +102,7 @@ test('no run of a lesson touches a znode that was there', { ...needs(anyZooKeepe
     for (let run = waiting.shift(); run; run = waiting.shift()) {
       const { id, forMs } = run;
       // They start one by one, so that their simulations don't starve the runs in progress.
-      const starting = lastStart.then(() => begin(id, zookeeper + home));
+      const starting = lastStart.then(() => begin(id, zookeeper! + home));
       lastStart = starting;
       const { child, done } = await starting;
       const timer = setTimeout(() => child.kill('SIGINT'), forMs);
