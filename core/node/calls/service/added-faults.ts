@@ -2,6 +2,7 @@
 import { shortestKillMs } from '../../../authoring/language/build/check-overload.ts';
 import { participantsOf } from '../../../authoring/language/build/participants.ts';
 import { objectOf } from '../../../authoring/language/parse/actions.ts';
+import { refuseAmbiguity } from '../../../authoring/language/parse/ambiguity.ts';
 import { typedName } from '../../../authoring/language/parse/spellings.ts';
 import { parseFaultSentence } from '../../../authoring/language/parse/faults.ts';
 import { parseText } from '../../../authoring/language/parse/parse-text.ts';
@@ -45,6 +46,11 @@ export function readFaults(text: unknown, nowMs: number, ends: CallEnds): AddedF
 }
 
 function readFault(sentence: string, nowMs: number, ends: CallEnds): AddedFault {
+  try {
+    refuseAmbiguity(sentence);
+  } catch (error) {
+    throw new UsageError((error as RangeError).message);
+  }
   const tokens = tokenize(sentence);
   if (findPeriod(tokens)) throw notAFault(sentence, ends);
   const [delay] = tokens[0]?.kind === 'time' && tokens[1]?.text === ':' ? tokens.splice(0, 2) : [];

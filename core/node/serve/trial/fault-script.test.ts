@@ -19,6 +19,7 @@ test.each([
     'kill ana',
     'serve can\'t inject "kill ana". It supports, for clients: partition, cut, expire, lose a reply; for one server: pause, kill, partition, cut; for the ensemble: restart the server, ',
   ],
+  ['partition ana for 20.000 ms', '“20.000 ms” could mean two things'],
   ['kill server-4', 'there is no server-4; there is server-1, server-2, server-3'],
   ['when ana writes: cut ana', 'serve can\'t wait for "ana writes"'],
   ['2 s: expire them', '"expire them" doesn\'t say who that is; try when somebody holds /lock: expire them'],

@@ -1,4 +1,5 @@
 /** Parses scripts for `serve`: the fault sentences of the language, with the names and events of real clients. */
+import { refuseAmbiguity } from '../../../authoring/language/parse/ambiguity.ts';
 import { eventForms, writeForms } from '../../../authoring/language/parse/events.ts';
 import { parseFaultSentence, roles, type FaultSentence } from '../../../authoring/language/parse/faults.ts';
 import { matchAny, type Form, type Value } from '../../../authoring/language/parse/form.ts';
@@ -85,6 +86,7 @@ const examples = 'expire ana, pause ana for 6 s, cut ana, lose a reply to ana, k
  * @throws {RangeError} with a one-line message.
  */
 export function readFault(text: string, servers: readonly string[], adapt: Adapt = (fault) => fault): ServedFault {
+  refuseAmbiguity(text);
   const [, when = '0 s', what = ''] = /^(?:(.*?):\s+)?(.*)$/.exec(text) ?? [];
   const served = inServedForm(what, servers);
   const sentence = parseWithAnyName(served) ?? parseEndless(served);

@@ -16,6 +16,7 @@
   const { layout, mistakes, judged, untested, warnings = [], onput }: Props = $props();
 
   const gapNotes = {
+    'ambiguous-number': 'not tested: a number is ambiguous',
     'fault-hits-nothing': 'hits nothing in this run',
     'fault-never-comes': 'never happens in this run',
     'cut-short': 'not tested: the run is cut short',
