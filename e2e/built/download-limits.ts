@@ -13,5 +13,5 @@ export const downloadLimits = {
   /** The same with a stepper and a fence's drawing: a machine, or a lesson with `view="timeline"`. */
   prebuiltView: 40_000,
   /** What a page loads before it responds: about a second on a slow mobile connection. */
-  firstScripts: 171_000,
+  firstScripts: 170_000,
 };

@@ -125,35 +125,31 @@ test('a knob is turned while the run goes on, by asking an affected actor', asyn
   await expect(runs(page).locator('[aria-current]')).toHaveText('One call takes: 4 s at 2.5 s');
 });
 
-test(
-  'a branch is named, kept, laid beside the run that it left, and undone',
-  { tag: '@engines' },
-  async ({ page }) => {
-    await openRun(page, 'two-holders/as-written', 1003);
-    await page.keyboard.press('w');
-    await page.keyboard.press('Enter');
-    await option(page, 'Drop it').click();
-    await page.getByRole('button', { name: 'Name this run' }).click();
-    await page.getByRole('textbox', { name: 'Name of this run' }).fill('Bo is not heard');
-    await page.keyboard.press('Enter');
-    await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
-    await page.reload();
-    await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
+test('a branch is named, kept, laid beside the run that it left, and undone', { tag: '@engines' }, async ({ page }) => {
+  await openRun(page, 'two-holders/as-written', 1003);
+  await page.keyboard.press('w');
+  await page.keyboard.press('Enter');
+  await option(page, 'Drop it').click();
+  await page.getByRole('button', { name: 'Name this run' }).click();
+  await page.getByRole('textbox', { name: 'Name of this run' }).fill('Bo is not heard');
+  await page.keyboard.press('Enter');
+  await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
+  await page.reload();
+  await expect(runs(page).locator('[aria-current]')).toHaveText('Bo is not heard');
 
-    await compareWith(page).selectOption('the run');
-    await expect(page).toHaveURL(/beside=as-written&kept=0/);
-    await expect(page.getByText('They diverge at 1.00 s.')).toBeVisible();
-    await expect(page.getByText(/Bo’s “exists” request is lost here, and takes .* ms there\./)).toBeVisible();
-    await steps(page).last().click();
-    await page.getByRole('button', { name: 'Go there' }).click();
-    expect(await nowMs(page)).toBe(1000);
+  await compareWith(page).selectOption('the run');
+  await expect(page).toHaveURL(/beside=as-written&kept=0/);
+  await expect(page.getByText('They diverge at 1.00 s.')).toBeVisible();
+  await expect(page.getByText(/Bo’s “exists” request is lost here, and takes .* ms there\./)).toBeVisible();
+  await steps(page).last().click();
+  await page.getByRole('button', { name: 'Go there' }).click();
+  expect(await nowMs(page)).toBe(1000);
 
-    await page.getByRole('button', { name: 'Stop comparing' }).click();
-    await page.getByRole('button', { name: 'undo' }).click();
-    await expect(page).not.toHaveURL(/do=|beside=/);
-    await expect(runs(page).getByRole('button')).toHaveText(['the run', 'Bo is not heard']);
-  },
-);
+  await page.getByRole('button', { name: 'Stop comparing' }).click();
+  await page.getByRole('button', { name: 'undo' }).click();
+  await expect(page).not.toHaveURL(/do=|beside=/);
+  await expect(runs(page).getByRole('button')).toHaveText(['the run', 'Bo is not heard']);
+});
 
 test('a link opens a branch for a reader who was never here', async ({ page }) => {
   await openRun(page, 'two-holders/as-written', 3000);

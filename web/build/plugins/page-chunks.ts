@@ -62,10 +62,18 @@ export const pageChunks: Rolldown.CodeSplittingGroup[] = [
   },
   {
     name: 'trace-input',
+    test: moduleList(['web/pages/trace/ChooseTrace.svelte', 'web/pages/trace/DropTrace.svelte']),
+  },
+  // Listed before `editing`, which would take it along: Explore keeps its runs with it, and has no editor.
+  { name: 'own-work', test: moduleList(['web/drafts/own-work.ts', 'web/drafts/Unsaved.svelte']) },
+  {
+    name: 'editing',
     test: moduleList([
-      'web/pages/trace/ChooseTrace.svelte',
-      'web/pages/trace/DropTrace.svelte',
-      'web/pages/trace/hand-over.ts',
+      'web/editor/Editor.svelte',
+      'web/editor/text-edit.ts',
+      'web/drafts/drafts.ts',
+      'web/drafts/open-draft.ts',
+      'web/pages/write/ShareButtons.svelte',
     ]),
   },
   { name: 'playback', test: moduleList(['core/pictures/stage/paint/playback.ts', 'web/player/finished-run.ts']) },

@@ -1,7 +1,5 @@
 <!-- Opens a file that is dropped anywhere on the page as a trace. Dragged text is left alone. -->
 <script lang="ts">
-  import { handOver } from './hand-over.ts';
-
   let isOver = $state(false);
 
   function drag(event: DragEvent): void {
@@ -16,7 +14,7 @@
     event.preventDefault();
     // An editor would insert the file's text.
     event.stopPropagation();
-    void handOver(file);
+    void import('./hand-over.ts').then(({ handOver }) => handOver(file));
   }
 </script>
 
