@@ -1,6 +1,7 @@
 /** A real server counts the effects of one call, under generated combinations of client, method, redirect, fault and wrapper. */
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import axios from 'axios';
 import fc from 'fast-check';
 import got from 'got';
@@ -11,20 +12,27 @@ import undici from 'undici';
 import { afterAll, expect, test } from 'vitest';
 import { createActor, toPromise } from 'xstate';
 import { circuitBreaker, hedge, http, retry, timeout, withBreaker, withRetry } from '../../core/node/machines/index.ts';
+import type { CallOptions, Policy } from '../../core/node/machines/index.ts';
 import { sampled } from '../suite/sampled.ts';
 
 const redirecting = new undici.Agent().compose(undici.interceptors.redirect({ maxRedirections: 3 }));
 afterAll(() => redirecting.destroy());
 
 const noWait = { 'retry-after-ms': '1' };
-function stripeAt(url) {
+function stripeAt(url: string) {
   const { hostname: host, port } = new URL(url);
   const client = new Stripe('dummy', { host, port, protocol: 'http', telemetry: false, maxNetworkRetries: 1 });
   return Object.assign(client, { getInitialNetworkRetryDelay: () => 0.001, getMaxNetworkRetryDelay: () => 0.001 });
 }
 
-/** Each takes `(url, { method, headers, signal })`. Only the SDKs retry by themselves. */
-const clients = {
+type Send = (
+  url: string,
+  init: { method: 'GET'; headers: Record<string, string>; signal?: AbortSignal },
+) => Promise<unknown>;
+type Wrap = <Work extends Send | (() => Promise<unknown>)>(work: Work) => Policy<Work>;
+
+/** Only the SDKs retry by themselves. */
+const clients: Record<string, Send> = {
   fetch,
   undici: (url, init) => undici.request(url, { ...init, dispatcher: redirecting }),
   axios: (url, init) => axios(url, { ...init, proxy: false }),
@@ -34,53 +42,67 @@ const clients = {
   stripe: (url, { method, headers }) =>
     stripeAt(url).rawRequest(method, '/', undefined, { additionalHeaders: headers }),
   openai: (baseURL, { method, headers, signal }) =>
-    new OpenAI({ baseURL, apiKey: 'dummy', maxRetries: 1 })[method.toLowerCase()]('/', {
+    new OpenAI({ baseURL, apiKey: 'dummy', maxRetries: 1 })[method.toLowerCase() as 'get']('/', {
       signal,
       headers: { 'Idempotency-Key': crypto.randomUUID(), ...headers },
     }),
 };
 
 const atOnce = { backoff: { kind: 'none' }, tryTimeoutMs: Infinity, deadlineMs: Infinity };
-const invoking = (logic) => (url, init) => toPromise(createActor(logic, { input: { url, init } }).start());
-const wrappers = {
+const wrappers: Record<string, Wrap> = {
   retry: (work) => retry(work, atOnce),
   strict: (work) => retry(work, { ...atOnce, whenUnsure: 'ifIdempotent' }),
   nested: (work) => retry(circuitBreaker(timeout(work, { totalMs: Infinity })), atOnce),
   hedge: (work) => hedge(work, { hedgingDelayMs: Infinity, totalCalls: 3 }),
   twice(work) {
     const inner = retry(work, atOnce);
-    return retry((...args) => inner(...args), atOnce);
+    return retry((...args: Parameters<typeof inner>) => inner(...args), atOnce);
   },
 };
 
 /** How the wrapper gets the request: through `http`, in a function's arguments, or not at all. */
-const styles = {
-  http: (wrap, send) => wrap(http(send)),
-  arguments: (wrap, send) => wrap((url, init) => send(url, init)),
+const styles: Record<string, (wrap: Wrap, send: Send, permission: CallOptions) => Send> = {
+  http: (wrap, send, permission) => wrap<Send>(http(send)).with(permission),
+  arguments: (wrap, send, permission) => wrap<Send>((url, init) => send(url, init)).with(permission),
   hidden: (wrap, send, permission) => (url, init) => wrap(() => send(url, init)).with(permission)(),
   wrappedError: (wrap, send, permission) => (url, init) =>
-    wrap(() => send(url, init).catch((cause) => Promise.reject(new Error('could not pay', { cause })))).with(
+    wrap(() => send(url, init).catch((cause: unknown) => Promise.reject(new Error('could not pay', { cause })))).with(
       permission,
     )(),
   actor: (_, send) => (url, init) =>
-    invoking(
-      withRetry(
-        withBreaker(() => send(url, init)),
-        atOnce,
-      ),
-    )(),
+    toPromise(
+      createActor(
+        withRetry(
+          withBreaker(() => send(url, init)),
+          atOnce,
+        ),
+      ).start(),
+    ),
+};
+
+const permissions: Record<string, CallOptions> = {
+  none: {},
+  forbidden: { idempotent: false },
+  declared: { idempotent: true },
+  key: { key: 'k' },
+  header: {},
+};
+
+type Combination = Record<'client' | 'method' | 'wrapper' | 'style' | 'permission', string> & {
+  redirect: number;
+  fault: string | number;
 };
 
 const faults = ['refused', 'reset', 'closed', 'late', 'lost, then 429', 408, 429, 500, 502, 503];
 
 /** The fault meets the first request, or the one that its redirect leads to. Later attempts succeed. */
-async function play({ client, method, redirect, fault, wrapper, style, permission }) {
+async function play({ client, method, redirect, fault, wrapper, style, permission }: Combination) {
   const effects = new Set();
   const seen = { attempts: 0, requests: 0, keys: new Set() };
   const late = new AbortController();
-  const server = createServer(async (request, response) => {
-    await once(request.resume(), 'end');
-    const reply = (status, headers) =>
+  const server = createServer((request, response) => request.resume().on('end', () => answer(request, response)));
+  function answer(request: IncomingMessage, response: ServerResponse): unknown {
+    const reply = (status: number, headers = {}) =>
       response
         .writeHead(status, { 'content-type': 'application/json', connection: 'close', ...noWait, ...headers })
         .end(status < 400 ? '{}' : '{"error":{}}');
@@ -103,29 +125,22 @@ async function play({ client, method, redirect, fault, wrapper, style, permissio
     if (fault === 'reset') return request.socket.resetAndDestroy();
     if (fault === 'late' && client !== 'stripe') return late.abort(new DOMException('too late', 'TimeoutError'));
     return typeof fault === 'number' ? reply(fault) : request.socket.destroy();
-  });
+  }
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const { port } = server.address();
+  const { port } = server.address() as AddressInfo;
   if (fault === 'refused' && !redirect) await once(server.close(), 'close');
 
   const real = clients[client];
-  async function send(url, init) {
+  const send: Send = async (url, init) => {
     if (++seen.attempts > 1 && !server.listening) await once(server.listen(port, '127.0.0.1'), 'listening');
     return real(url, seen.attempts === 1 && fault === 'late' ? { ...init, signal: late.signal } : init);
-  }
+  };
   // The wrappers send a request themselves only with the global `fetch`.
   if (client === 'fetch') globalThis.fetch = send;
   try {
-    const options = {
-      none: {},
-      forbidden: { idempotent: false },
-      declared: { idempotent: true },
-      key: { key: 'k' },
-      header: {},
-    }[permission];
-    const call = styles[style](wrappers[wrapper], send, options);
+    const call = styles[style](wrappers[wrapper], send, permissions[permission]);
     const init = { method, headers: permission === 'header' ? { 'Idempotency-Key': 'k' } : {} };
-    await (call.with?.(options) ?? call)(`http://127.0.0.1:${port}/`, init).catch(() => {});
+    await call(`http://127.0.0.1:${port}/`, init).catch(() => {});
     return { ...seen, effects: effects.size };
   } finally {
     globalThis.fetch = clients.fetch;
@@ -133,9 +148,9 @@ async function play({ client, method, redirect, fault, wrapper, style, permissio
   }
 }
 
-const oneOf = (...values) => fc.constantFrom(...values);
+const oneOf = fc.constantFrom;
 const combinations = fc
-  .record({
+  .record<Combination>({
     client: oneOf('fetch', 'fetch', ...Object.keys(clients)),
     method: oneOf('GET', 'POST', 'POST', 'PATCH'),
     redirect: oneOf(0, 0, 0, 302, 303, 307),
@@ -148,12 +163,15 @@ const combinations = fc
   .filter(({ client, method, redirect }) => client !== 'stripe' || (method !== 'PATCH' && !redirect));
 
 test('no write has two effects unless its caller allowed that, and every known read is retried', async () => {
-  const wrong = [];
+  const wrong: object[] = [];
   const tally = { writes: 0, reads: 0, unharmed: 0, keyed: 0 };
-  for (const each of fc.sample(combinations, { seed: 1, numRuns: sampled(2000, 300), unbiased: true })) {
+  for (const each of fc.sample(fc.noBias(combinations), { seed: 1, numRuns: sampled(2000, 300) })) {
     const { client, method, redirect, fault, wrapper, style, permission } = each;
     const { attempts, requests, effects, keys } = await play(each);
-    const demand = (kind, isMet) => (tally[kind]++, isMet || wrong.push({ kind, attempts, effects, ...each }));
+    const demand = (kind: keyof typeof tally, isMet: boolean) => (
+      tally[kind]++,
+      isMet || wrong.push({ kind, attempts, effects, ...each })
+    );
     const isSeen = style === 'http';
     // A function whose request we can't see has promised to send the key itself.
     const isAllowed = permission === 'declared' || (permission === 'key' && /hidden|wrappedError/.test(style));

@@ -108,7 +108,7 @@ test('the caller can allow the repeats', async () => {
 test.for([
   [axios.post, [order, keyed]],
   [axios.get, [{ method: 'GET' }]],
-  [(url: string, init) => fetch(url, { ...init }), [{ method: 'GET' }]],
+  [(url: string, init: RequestInit) => fetch(url, { ...init }), [{ method: 'GET' }]],
 ])('a cancelled call closes its connection (%#)', async ([send, args]) => {
   const stop = new AbortController();
   let closed: Promise<unknown> | undefined;

@@ -1,6 +1,7 @@
 /** The wrappers also run in browsers, and the client in the sandbox. Neither has asynchronous contexts. */
-export const asyncHooks: typeof import('node:async_hooks') | undefined =
-  globalThis.process?.getBuiltinModule?.('node:async_hooks');
+export const asyncHooks: typeof import('node:async_hooks') | undefined = (
+  globalThis as { process?: Partial<NodeJS.Process> }
+).process?.getBuiltinModule?.('node:async_hooks');
 
 /** Calls a function in the asynchronous context of an earlier call, so that it sees that caller's `AsyncLocalStorage`. */
 export type CallerContext = <Result>(run: () => Result) => Result;

@@ -162,7 +162,7 @@ describe('after a freeze', needs(anyZooKeeper), () => {
       () => {
         attempts++;
         setImmediate(standStill, 3000);
-        throw Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
+        throw new Error('busy');
       },
       { backoff: { kind: 'fixed', baseMs: 50 } },
     );

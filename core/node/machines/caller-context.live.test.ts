@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { createActor, createMachine, fromPromise, toPromise } from 'xstate';
+import { createActor, createMachine, fromPromise, toPromise, type AnyActorLogic } from 'xstate';
 import { sampled } from '../../../e2e/suite/sampled.ts';
 import { startEnsemble } from '../testing.ts';
 import * as machines from './index.ts';
@@ -17,7 +17,7 @@ const { lockOn, sessionOn, withLock } = zookeeper;
 const users = ['ana', 'bo', 'cy', 'di'];
 const context = new AsyncLocalStorage<string>();
 const asEachUser = (call: (user: string) => unknown) =>
-  Promise.allSettled(users.map((user) => context.run(user, async () => call(user))));
+  Promise.allSettled(users.map((user) => context.run(user, () => Promise.resolve(call(user)))));
 
 function notebook() {
   const notes: { what: string; user: string; found: string | undefined }[] = [];
@@ -29,7 +29,8 @@ function notebook() {
 }
 
 const again = { backoff: { kind: 'fixed', baseMs: 2 }, tryTimeoutMs: 15, whenUnsure: 'always' };
-const wrappers = {
+type Work = (argument: string | { input: string }) => unknown;
+const wrappers: Record<string, (work: Work, options: object) => machines.Policy<Work>> = {
   retry: (work, options) => retry(work, { ...again, ...options }),
   hedge: (work, options) => hedge(work, { hedgingDelayMs: 2, hedges: 'everything', ...options }),
   timeout: (work, options) => timeout(work, { totalMs: 30, ...options }),
@@ -41,7 +42,10 @@ const wrappers = {
   retryBudget: (work, options) => retryBudget(circuitBreaker(work, options)),
   circuitBreaker: (work, options) => circuitBreaker(work, options),
 };
-const actors = { withRetry: (work) => withRetry(work, again), withBreaker };
+const actors: Record<string, (work: Work) => AnyActorLogic> = {
+  withRetry: (work) => withRetry(work, again),
+  withBreaker,
+};
 
 test('every export that takes a function is tested here', () => {
   const takesData =
@@ -67,19 +71,19 @@ test('in any nesting of wrappers, attempts, aborts and meaningOf run as their ca
   await fc.assert(
     fc.asyncProperty(nesting, actor, endings, fc.boolean(), async (layers, actorName, ends, isHttp) => {
       let attempts = 0;
-      const work = withContext(async ({ signal }, argument) => {
-        const user = argument.input ?? argument;
+      const work = withContext(async ({ signal }, argument: Parameters<Work>[0]) => {
+        const user = typeof argument === 'string' ? argument : argument.input;
         const ending = ends[attempts++ % ends.length];
         note('attempt', user);
         signal.addEventListener('abort', () => note('abort', user));
         await (ending === 'hangs' ? once(signal, 'abort') : setImmediate());
         if (ending !== 'succeeds') throw new Error(user);
       });
-      const meaningOf = ({ message }) => (note('meaningOf', message), { error: 'error', definite: false });
-      const [innermost, ...outer] = layers;
-      const inner = wrappers[innermost](isHttp ? http(work) : work, { meaningOf });
-      const call = outer.reduce((below, name) => wrappers[name](below, {}), inner);
-      const logic = actorName && actors[actorName](call);
+      const meaningOf = ({ message }: Error) => (note('meaningOf', message), { error: 'error', definite: false });
+      const [innermost, ...outer] = layers.map((name) => wrappers[name]!);
+      const inner = innermost!(isHttp ? http(work) : work, { meaningOf });
+      const call = outer.reduce((below, wrap) => wrap(below, {}), inner);
+      const logic = actorName && actors[actorName]!(call);
       // One signal for all callers, which somebody else aborts.
       const signal = context.run('operator', () => AbortSignal.timeout(60));
       await asEachUser((input) => {
@@ -97,10 +101,10 @@ test('in any nesting of wrappers, attempts, aborts and meaningOf run as their ca
 
 test('a machine that is retried, and the actions that show its progress, run as their caller', async () => {
   const { note, crossed, kinds } = notebook();
-  const fail = fromPromise(async ({ input }) => (note('work', input), Promise.reject(new Error('busy'))));
+  const fail = fromPromise(({ input }: { input: string }) => (note('work', input), Promise.reject(new Error('busy'))));
   const work = createMachine({
-    context: ({ input }) => ({ input }),
-    invoke: { src: fail, input: ({ context }) => context.input },
+    context: ({ input }) => ({ input: input as string }),
+    invoke: { src: fail, input: ({ context }) => context.input as string },
   });
   const src = withRetry(work, { backoff: again.backoff });
   await asEachUser((input) =>
@@ -149,8 +153,8 @@ test('on a shared session, the work of a lock, its abort and the lock’s events
   let holders = 0;
   const locked = withLock(
     session,
-    ({ input }) => (note('path', input), `/jobs/${input}`),
-    async ({ input, signal }) => {
+    ({ input }: { input: string }) => (note('path', input), `/jobs/${input}`),
+    async ({ input, signal }: machines.WorkArgs<string>) => {
       note('work', input);
       signal.addEventListener('abort', () => note('abort', input));
       await Promise.all([once(signal, 'abort'), ++holders === users.length && zoo.fault('expire web')]);

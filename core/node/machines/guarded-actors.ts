@@ -5,13 +5,13 @@
 
 import { fromPromise, type AnyActorLogic, type AnyActorRef, type EventObject, type InspectionEvent } from 'xstate';
 import { isPromiseLogic, parentOf } from '../../kernel/xstate-internals.ts';
-import { inheritCheck } from '../client/checked-signal.ts';
+import { abortDueSignals, inheritCheck } from '../client/checked-signal.ts';
 import type { GuardedWork } from '../client/guarded-work.ts';
 import { whenAborted } from '../client/when-aborted.ts';
 
 interface Guard {
   work: GuardedWork;
-  /** The lock's signal. Reading it checks the clock, and stops the machine if the lock is in doubt. */
+  /** The lock's signal. When it aborts, the machine stops. */
   signal: AbortSignal;
 }
 
@@ -30,7 +30,7 @@ function guardActor({ type, actorRef }: InspectionEvent): void {
   if (type !== '@xstate.actor' && type !== '@xstate.event') return;
   const actor = actorRef as AnyActorRef & { logic: AnyActorLogic };
   const guard = guardAround(parentOf(actor));
-  if (type === '@xstate.event') void guard?.signal.aborted;
+  if (guard && type === '@xstate.event') abortDueSignals();
   else if (guard && isPromiseLogic(actor.logic)) actor.logic = guarded(actor.logic, guard);
 }
 
@@ -48,7 +48,7 @@ function guarded(logic: AnyActorLogic, { work, signal }: Guard): AnyActorLogic {
     inheritCheck(own.signal, signal);
     const stops = [args.signal, signal].map((source) => whenAborted(source, () => own.abort(source.reason)));
     if (signal.aborted) own.abort(signal.reason);
-    const output = work.run(async () => create({ ...args, signal: own.signal }));
+    const output = new Promise((resolve) => resolve(work.run(() => create({ ...args, signal: own.signal }))));
     return output.finally(() => stops.forEach((stop) => stop()));
   });
   return {

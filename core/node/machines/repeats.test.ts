@@ -143,7 +143,7 @@ test.for([
   expect(starts).toBe(expected);
 });
 
-test.for([
+test.for<unknown>([
   new DOMException('late', 'TimeoutError'),
   new TypeError('Failed to fetch'),
   new Error('Connection terminated unexpectedly'),
@@ -153,7 +153,7 @@ test.for([
   'Command timed out',
 ])('%s is an unknown outcome, and is repeated only if that is safe', async (thrown) => {
   let starts = 0;
-  const call = retry(() => (starts++, Promise.reject(thrown)), atOnce);
+  const call = retry(() => (starts++, Promise.reject(thrown as Error)), atOnce);
   await Promise.allSettled([call()]);
   expect(starts).toBe(1);
   await Promise.allSettled([call.with({ idempotent: true })()]);

@@ -94,8 +94,10 @@ const networkWords =
   /time(d[ _]?)?out|time out|deadline.?exceeded|abort(ed|error|_err)|connection|socket|network ?error|fetch failed|(failed to fetch|load failed|terminated)$|premature.close|\b(ECONN|EPIPE|ENOTFOUND|EAI_AGAIN|E(HOST|NET)UNREACH|UND_ERR_)/i;
 
 function comesFromRequest(source: unknown): boolean {
-  const { constructor, name, code, message = source } = Object(source) as Error & { code?: unknown };
-  const words = [constructor?.name, name, code, message].filter((part) => typeof part === 'string');
+  const { constructor, name, code, message = source } = Object(source) as Record<string, unknown>;
+  const words = [(constructor as Error | undefined)?.name, name, code, message].filter(
+    (part) => typeof part === 'string',
+  );
   return (statusOf(source) ?? 0) >= 200 || networkWords.test(words.join(' '));
 }
 

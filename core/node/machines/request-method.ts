@@ -37,7 +37,7 @@ export function reportedSafety(answer: unknown): RequestSafety | undefined {
   };
   const sent = [config?.headers && { ...config, method: config.method ?? 'GET' }, request?.options, request].find(
     (each) => statesMethod(each) && each.headers,
-  ) as RequestInit | undefined;
+  );
   if (!sent) return undefined;
   const safety = requestSafety(sent.method!, sent.headers);
   // After a redirect, got reports the GET that may have followed a POST.

@@ -13,6 +13,7 @@ import {
   retry,
   timeout,
   withContext,
+  type PolicyError,
 } from './index.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
@@ -20,17 +21,18 @@ afterEach(() => void vi.useRealTimers());
 
 const after = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-const limits = {
+type Work = (ms: number) => Promise<unknown>;
+const limits: Record<string, (work: Work, places: number) => Work> = {
   bulkhead: (work, places) => bulkhead(work, { maxConcurrent: places, queueLength: 50 }),
   adaptiveLimit: (work, limit) => adaptiveLimit(work, { rule: { kind: 'fixed', limit }, queueLength: 50 }),
 };
-const others = {
+const others: Record<string, (work: Work) => Work> = {
   timeout: (work) => timeout(work, { totalMs: 50 }),
   abandoningTimeout: (work) => timeout(work, { totalMs: 70, onTimeout: 'abandons' }),
   retry: (work) => retry(work, { tryTimeoutMs: 30 }),
   breaker: (work) => circuitBreaker(work, { minimumCalls: 1000 }),
   rateLimit: (work) => rateLimit(work, { quota: { kind: 'tokenBucket', capacity: 3, intervalMs: 5 } }),
-  ownFunction: (work) => async (ms) => (await null, work(ms).catch(() => 'a fallback')),
+  ownFunction: (work) => async (ms) => (await Promise.resolve(), work(ms).catch(() => 'a fallback')),
 };
 
 test('whatever ends a call early, a limit never runs more work than it has places, and frees them all', async () => {
@@ -48,8 +50,8 @@ test('whatever ends a call early, a limit never runs more work than it has place
       calls,
       async (inner, name, outer, places, plans) => {
         let [running, most] = [0, 0];
-        const work = async (ms) => ((most = Math.max(most, ++running)), await after(ms), running--);
-        const around = (below, names) => names.reduce((each, layer) => others[layer](each), below);
+        const work = async (ms: number) => ((most = Math.max(most, ++running)), await after(ms), running--);
+        const around = (below: Work, names: string[]) => names.reduce((each, layer) => others[layer](each), below);
         const limited = limits[name](around(work, inner), places);
         const call = circuitBreaker(around(limited, outer), { minimumCalls: 1000 });
         for (const { atMs, takesMs, cancelsMs } of plans) {
@@ -57,7 +59,7 @@ test('whatever ends a call early, a limit never runs more work than it has place
           if (cancelsMs !== null) setTimeout(() => stop.abort(), atMs + cancelsMs);
           setTimeout(
             () =>
-              call
+              void call
                 .with({ signal: stop.signal })(takesMs)
                 .catch(() => {}),
             atMs,
@@ -86,7 +88,9 @@ test('the caller gets its timeout at once, and work that obeys its signal frees 
     timeout(() => new Promise(() => {}), { totalMs: 50 }),
     { maxConcurrent: 1 },
   );
-  const errors = Promise.all([call(), stuck()].map((each) => each.catch(({ error }) => error)));
+  const errors = Promise.all(
+    [call(), stuck()].map((each) => each.catch((error: unknown) => (error as PolicyError).error)),
+  );
   await vi.advanceTimersByTimeAsync(200);
   expect(await errors).toEqual(['timeout', 'timeout']);
   await expect(stuck()).rejects.toMatchObject({ error: 'full' });
@@ -108,8 +112,8 @@ test.for([1200, 15_000, 120_000])(
 );
 
 test('trial calls that never end don’t keep a breaker half-open for ever', async () => {
-  const breaker = circuitBreaker((hangs) => (hangs ? new Promise(() => {}) : 'ok'));
-  const threeCalls = (hangs) => Promise.allSettled([breaker(hangs), breaker(hangs), breaker(hangs)]);
+  const breaker = circuitBreaker((hangs: boolean) => (hangs ? new Promise(() => {}) : 'ok'));
+  const threeCalls = (hangs: boolean) => Promise.allSettled([breaker(hangs), breaker(hangs), breaker(hangs)]);
   breaker.trip();
   await vi.advanceTimersByTimeAsync(5000);
   void threeCalls(true);

@@ -31,7 +31,7 @@ const replayHints: Record<Exclude<ReplayReply['outcome'], 'breaks'>, string> = {
 export const blankVerdict: PageVerdict = {
   mark: 'idle',
   heading: 'Nothing to run yet.',
-  hint: 'Write your design, or start with an example from the list.',
+  hint: 'Start a participant with at(0, who, async () => { … }), or choose an example from the list.',
   notes: [],
 };
 
