@@ -343,7 +343,7 @@ const table = {
       },
       {
         in: ['run/real'],
-        says: "Runs on these servers in real time, and compares the result with the simulation. `PORT` is 2181 unless you give one. The default, `sim`, simulates. Faults hit only the run's own clients, and the run [stays below `PATH`](docs/real/run.md#use-a-shared-ensemble). It deletes the znodes that it created, unless it is killed or loses the ensemble.",
+        says: "Runs on these servers in real time, and compares the result with the simulation. `PORT` is 2181 unless you give one. The default, `sim`, simulates. Faults hit only the run's own clients, and the run [stays below a new znode under `PATH`](docs/real/run.md#use-a-shared-ensemble). It deletes that znode, unless it is killed or loses the ensemble.",
       },
       {
         in: ['watch/real'],
