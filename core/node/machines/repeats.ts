@@ -95,7 +95,7 @@ const networkWords =
 
 function comesFromRequest(source: unknown): boolean {
   const { constructor, name, code, message = source } = Object(source) as Record<string, unknown>;
-  const words = [(constructor as Error | undefined)?.name, name, code, message].filter(
+  const words = [(constructor as { name: string } | undefined)?.name, name, code, message].filter(
     (part) => typeof part === 'string',
   );
   return (statusOf(source) ?? 0) >= 200 || networkWords.test(words.join(' '));
