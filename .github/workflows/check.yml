@@ -1,5 +1,5 @@
 # Checks every push and pull request. If that passes, it publishes the default branch's site, or releases a tag.
-# Every night, and before a release, it runs every test, and the sweeps in full.
+# Every night it also runs every test, and for a release it runs the sweeps in full.
 name: Check
 
 on:
@@ -21,9 +21,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
-    env:
-      RUNS_ALL: ${{ github.event_name == 'schedule' || startsWith(github.ref, 'refs/tags/v') }}
+    timeout-minutes: 360
     # The tests install Debian's browsers, fonts and ZooKeeper, which they do only as root.
     container:
       image: node:lts-bookworm
@@ -33,15 +31,13 @@ jobs:
       - uses: actions/checkout@v5.0.0
         with:
           persist-credentials: false
-          # CI adds the tests of what has changed.
-          fetch-depth: 0
       # The runner's user owns the checkout and $HOME. Git and Firefox refuse to work as root in another user's folder.
       - run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
-      - if: env.RUNS_ALL == 'false'
-        run: .ci/run
-      # It includes all that .ci/run does.
-      - if: env.RUNS_ALL == 'true'
-        run: npm ci && npm run test:all
+      - run: .ci/run
+      - if: github.event_name == 'schedule'
+        run: npm run test:all
+      - if: startsWith(github.ref, 'refs/tags/v')
+        run: ZOOTROPE_SWEEPS=full npm run test:all
       - if: failure()
         uses: actions/upload-artifact@v7.0.0
         with:
@@ -50,7 +46,7 @@ jobs:
           if-no-files-found: ignore
           retention-days: 7
 
-  # The oldest Node that the package supports. The main job also runs some tests on the newest.
+  # The oldest Node that the package supports. The nightly run also has some tests on the newest.
   oldest-node:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -1,14 +1,14 @@
 /** A headline may say what it assumes or can't tell, but never the opposite of what happened to a modelled lock. */
 import { expect, test } from 'vitest';
-import { sampled } from '../../e2e/suite/sampled.ts';
+import { sampledSeeds } from '../../e2e/suite/sampled.ts';
 import { falseLockClaims, lockCases, saysAllClear } from './fixtures/lock-oracle.ts';
 import { classifyFiles, explainSources, hasHistory, readSources } from './sources.ts';
 
-const runs = sampled(1000, 150);
+const seeds = sampledSeeds(1000, 150);
 
-test(`${runs} transaction logs, whole and damaged, get no false headline`, { timeout: 120_000 }, () => {
+test(`${seeds.length} transaction logs, whole and damaged, get no false headline`, { timeout: 120_000 }, () => {
   const wrong: string[] = [];
-  for (let seed = 0; seed < runs; seed++)
+  for (const seed of seeds)
     for (const lockCase of lockCases(seed)) {
       const { damage, files, toMs, turns } = lockCase;
       const sources = classifyFiles(files, () => true);

@@ -87,6 +87,6 @@ test('a secret of a known shape is masked wherever it stands, and the words arou
       expect(leakedPart(secret, masked)).toBeUndefined();
       expect(masked).toMatch(/^failed .*\*{3}.* again$/);
     }),
-    { seed: 1, numRuns: sampled(10_000) },
+    { numRuns: sampled(10_000) },
   );
 });

@@ -165,7 +165,7 @@ const combinations = fc
 test('no write has two effects unless its caller allowed that, and every known read is retried', async () => {
   const wrong: object[] = [];
   const tally = { writes: 0, reads: 0, unharmed: 0, keyed: 0 };
-  for (const each of fc.sample(fc.noBias(combinations), { seed: 1, numRuns: sampled(2000, 300) })) {
+  for (const each of fc.sample(fc.noBias(combinations), { numRuns: sampled(2000, 300) })) {
     const { client, method, redirect, fault, wrapper, style, permission } = each;
     const { attempts, requests, effects, keys } = await play(each);
     const demand = (kind: keyof typeof tally, isMet: boolean) => (

@@ -15,8 +15,6 @@ export const journeySettings: PlaywrightTestConfig = {
   fullyParallel: true,
   // One more than there are processors on a small machine: a journey also waits for frames and timers.
   workers: 3,
-  // A browser on a crowded machine may miss a beat: CI asks once more, and lists as flaky what needed it.
-  retries: isCi() ? 1 : 0,
   // Only a hang takes this long, however busy the machine is.
   timeout: 180_000,
   expect: { timeout: 60_000 },

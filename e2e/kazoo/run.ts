@@ -1,62 +1,48 @@
 /**
  * kazoo's own tests against `zootrope serve`:
  *
- *   npm run test:kazoo [-- [HOST:PORT[,HOST:PORT]] [--report FILE]]
+ *   npm run test:kazoo [-- HOST:PORT[,HOST:PORT]]
  *
  * Given an address, against whatever serves there. What is needed is found or installed; when it cannot be had, that is
- * said, and under CI it is a failure. --report writes each file's time and outcomes as JSON.
+ * said, and under CI it is a failure.
  */
-import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { announce } from '../servers/finding.ts';
 import { startServe } from '../servers/start-serve.ts';
 import { reasonToSkip } from '../suite/needs.ts';
-import type { FileResult } from '../suite/reports.ts';
 import { findKazoo, type Kazoo } from './find-kazoo.ts';
 import { hangingTest, runTests, testTargets, type Outcome } from './run-tests.ts';
 
 /** How many pass against Apache ZooKeeper 3.8.0, by kazoo's version: fewer means that some were not run. */
 const passAgainstApache: Record<string, number> = { '2.8.0': 459 };
 
-interface FileRun {
-  file: string;
-  durationMs: number;
-  outcomes: Outcome[];
-}
-
 async function main(args: string[]): Promise<number> {
-  const { values, positionals } = parseArgs({ args, options: { report: { type: 'string' } }, allowPositionals: true });
-  const [hosts] = positionals;
+  const [hosts] = parseArgs({ args, allowPositionals: true }).positionals;
   const kazoo = findKazoo();
-  const save = (results: FileResult[]) => {
-    if (values.report !== undefined) writeFileSync(values.report, JSON.stringify(results));
-  };
   if (!kazoo.found) {
-    const skips = [{ titles: ['kazoo’s own test suite'], reason: reasonToSkip(kazoo)! }];
-    save([{ file: 'kazoo/tests', durationMs: 0, outcomes: ['skipped'], skips }]);
+    announce(`kazoo’s own tests are skipped: ${reasonToSkip(kazoo)!}`);
     return 0;
   }
   const server = hosts === undefined ? await startServe() : { hosts, stop: () => Promise.resolve() };
   try {
-    const runs = await runAll(kazoo.found, server.hosts);
-    await repeatRacingTests(kazoo.found, server.hosts, runs);
-    save(runs.map(resultOf));
-    return report(kazoo.found, server.hosts, runs);
+    const outcomes = await runAll(kazoo.found, server.hosts);
+    await repeatRacingTests(kazoo.found, server.hosts, outcomes);
+    return report(kazoo.found, server.hosts, outcomes);
   } finally {
     await server.stop();
   }
 }
 
-async function runAll(kazoo: Kazoo, hosts: string): Promise<FileRun[]> {
-  const runs: FileRun[] = [];
+async function runAll(kazoo: Kazoo, hosts: string): Promise<Outcome[]> {
+  const all: Outcome[] = [];
   for (const file of testTargets(kazoo)) {
     const began = performance.now();
     const outcomes = await runTests(kazoo, file, hosts);
     const durationMs = performance.now() - began;
-    runs.push({ file, durationMs, outcomes });
+    all.push(...outcomes);
     console.log(`${file.padEnd(28)} ${counts(outcomes)}  ${(durationMs / 1000).toFixed(1)} s`);
   }
-  return runs;
+  return all;
 }
 
 /** kazoo's tests that contain a race of their own, which a busy machine can lose against any server. */
@@ -69,8 +55,8 @@ const racingTests = [
 ];
 
 /** Repeats each failed racing test once. Its second outcome replaces the first. */
-async function repeatRacingTests(kazoo: Kazoo, hosts: string, runs: FileRun[]): Promise<void> {
-  for (const failed of runs.flatMap(({ outcomes }) => outcomes).filter(isFailure)) {
+async function repeatRacingTests(kazoo: Kazoo, hosts: string, outcomes: Outcome[]): Promise<void> {
+  for (const failed of outcomes.filter(isFailure)) {
     if (!racingTests.some((name) => failed.test.includes(name))) continue;
     announce(`${failed.test} has a race of its own and is run once more: ${failed.why}`);
     const [second] = await runTests(kazoo, failed.test, hosts);
@@ -78,12 +64,7 @@ async function repeatRacingTests(kazoo: Kazoo, hosts: string, runs: FileRun[]): 
   }
 }
 
-function resultOf({ file, durationMs, outcomes }: FileRun): FileResult {
-  return { file: `kazoo/tests/${file}`, durationMs, outcomes: outcomes.map(({ outcome }) => outcome) };
-}
-
-function report(kazoo: Kazoo, hosts: string, runs: FileRun[]): number {
-  const outcomes = runs.flatMap((run) => run.outcomes);
+function report(kazoo: Kazoo, hosts: string, outcomes: Outcome[]): number {
   const failed = outcomes.filter(isFailure);
   for (const { test, why } of failed) console.log(`FAILED ${test}\n  ${why.replaceAll('\n', '\n  ')}`);
   const passed = outcomes.length - failed.length - outcomes.filter(({ outcome }) => outcome === 'skipped').length;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isDebianLike, lookOrInstall, mayInstall, packagesFor } from './apt.ts';
+import { isDebianLike } from './apt.ts';
 
 test.each([
   ['Debian', 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nID=debian\nVERSION_ID="12"\n', true],
@@ -10,15 +10,4 @@ test.each([
   ['a Mac', '', false],
 ])('%s has apt-get: %s', (_system, osRelease, expected) => {
   expect(isDebianLike(osRelease)).toBe(expected);
-});
-
-test('a dry run names the packages of what is missing, and goes no further', async () => {
-  const reached: string[] = [];
-  const packages = await packagesFor(() => {
-    lookOrInstall(() => ({ found: 'a shell' }), ['dash']);
-    lookOrInstall(() => ({ missing: 'there is no printer' }), ['zootrope-printer', 'zootrope-paper']);
-    reached.push('the fallback');
-  });
-  expect(packages).toEqual(mayInstall() ? ['zootrope-printer', 'zootrope-paper'] : []);
-  expect(reached).toEqual([]);
 });

@@ -6,18 +6,6 @@ import { announce, isCi, withAdvice, type Finding } from './finding.ts';
 
 /** Whether this process has fetched the package lists. */
 let isUpdated = false;
-/** Whether `packagesFor` is running. */
-let isDryRun = false;
-
-/** Ends a dry run where it would install. */
-class WouldInstall extends Error {
-  readonly packages: readonly string[];
-
-  constructor(packages: readonly string[]) {
-    super(`would install ${packages.join(' and ')}`);
-    this.packages = packages;
-  }
-}
 
 /**
  * How a user installs Debian's packages by hand.
@@ -52,24 +40,8 @@ function aptInstall(packages: readonly string[]): string | undefined {
 export function lookOrInstall<T>(look: () => Finding<T>, packages: readonly string[]): Finding<T> {
   const here = look();
   if (here.missing === undefined || !mayInstall()) return here;
-  if (isDryRun) throw new WouldInstall(packages);
   const failure = aptInstall(packages);
   return failure === undefined ? look() : { missing: `${here.missing}; ${failure}` };
-}
-
-/** @returns the first packages that `find` would install with `lookOrInstall`, without installing them. */
-export async function packagesFor(find: () => unknown): Promise<readonly string[]> {
-  if (!mayInstall()) return [];
-  isDryRun = true;
-  try {
-    await find();
-    return [];
-  } catch (error) {
-    if (error instanceof WouldInstall) return error.packages;
-    throw error;
-  } finally {
-    isDryRun = false;
-  }
 }
 
 /** The same, with `installAdvice` if it is still missing. */

@@ -1,12 +1,10 @@
 /** How a test says that it needs something that not every machine has. */
-import { announce, isCi, type Finding } from '../servers/finding.ts';
+import { isCi, type Finding } from '../servers/finding.ts';
 
 declare module 'vitest' {
   interface TaskMeta {
-    /** Why the test did not run, and how to enable it. The suite's summary shows it. */
+    /** Why the test did not run, and how to enable it. skip-reporter.ts shows it. */
     skipReason?: string;
-    /** The summary only counts these, even if they also lack something. */
-    isSkippedAsLong?: boolean;
   }
 }
 
@@ -14,8 +12,6 @@ export interface SkipOptions {
   skip?: true;
   meta?: { skipReason: string };
 }
-
-const announced = new Set<string>();
 
 /**
  * @example test('the hook draws a figure', needs(findPython()), () => { … })
@@ -28,7 +24,7 @@ export function needs(...findings: Finding<unknown>[]): SkipOptions {
 }
 
 /**
- * The same decision for other test runners.
+ * The same decision for other test runners, which have to print the reason.
  *
  * @returns what is missing and how to get it, or undefined if nothing is.
  * @throws in CI, where a test that cannot run is a failure.
@@ -37,8 +33,5 @@ export function reasonToSkip(...findings: Finding<unknown>[]): string | undefine
   const reason = findings.flatMap(({ missing }) => missing ?? []).join('\n');
   if (reason === '') return undefined;
   if (isCi()) throw new Error(`CI is set, so no test may be skipped: ${reason}`);
-  const hasSummary = process.env['ZOOTROPE_SUITE'] !== undefined;
-  if (!hasSummary && !announced.has(reason)) announce(`some tests are skipped: ${reason}`);
-  announced.add(reason);
   return reason;
 }

@@ -1,16 +1,10 @@
-/** How much of each test a suite runs. A runner that is started by hand runs all of it, as `npm run test:all` does. */
-const suite = process.env['ZOOTROPE_SUITE'];
+/** How much of each sweep runs. A test runner that is started by hand runs every case. */
+import { seed } from './seed.ts';
 
-export const isQuickSuite = suite === 'quick';
-
-/** Whether sweeps run only a fixed sample, as in `npm test` and CI. */
-export const isSampled = isQuickSuite || suite === 'ci';
-
-/** The options of a test tagged `long`, in `npm test`. */
-export const skippedAsLong = { skip: true, meta: { isSkippedAsLong: true } };
+export const isSampled = process.env['ZOOTROPE_SWEEPS'] === 'sample' || process.env['ZOOTROPE_SUITE'] === 'ci';
 
 /**
- * How many generated cases to run, such as seeds or random inputs.
+ * How many cases fast-check should generate. Give it no seed, so that it follows `ZOOTROPE_SEED`.
  *
  * @param sample how many if sweeps are sampled.
  */
@@ -21,9 +15,17 @@ export function sampled(cases: number, sample: number = Math.ceil(cases / 10)): 
 /**
  * The cases of a sweep, such as every lesson or every width. Not for written tables, where every row is there for a reason.
  *
- * @param count the size of the sample, which begins with the first case and is spread evenly.
+ * The sample is spread evenly. With seed 1 it begins with the first case, and each further seed moves it on by one, so that
+ * consecutive seeds reach every case.
  */
-export function sampleOf<Case>(cases: readonly Case[], count: number): Case[] {
+export function sampleOf<Case>(cases: readonly Case[], count: number = Math.ceil(cases.length / 10)): Case[] {
   if (!isSampled || cases.length <= count) return [...cases];
-  return Array.from({ length: count }, (_, at) => cases[Math.floor((at * cases.length) / count)]!);
+  const positions = Array.from({ length: count }, (_, at) => Math.floor((at * cases.length) / count));
+  return positions.map((position) => cases.at((position + seed - 1) % cases.length)!);
+}
+
+/** The seeds from 1 to `last`, as a sweep. The sample is a row of consecutive seeds, since a generator may cycle through its kinds. */
+export function sampledSeeds(last: number, count: number = Math.ceil(last / 10)): number[] {
+  const seeds = Array.from({ length: last }, (_, at) => at + 1);
+  return isSampled ? Array.from({ length: count }, (_, at) => seeds.at(((seed - 1) * count + at) % last)!) : seeds;
 }

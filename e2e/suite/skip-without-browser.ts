@@ -1,4 +1,5 @@
 import type { Reporter } from 'playwright/types/testReporter';
+import { announce } from '../servers/finding.ts';
 import { tryLaunch } from '../servers/try-launch.ts';
 import { reasonToSkip } from './needs.ts';
 
@@ -12,7 +13,9 @@ export default class SkipWithoutBrowser implements Reporter {
       const missing = metadata['missing'] as string | undefined;
       const options = { ...use.launchOptions, channel: use.channel };
       const reason = reasonToSkip(missing === undefined ? await tryLaunch(use.browserName!, options) : { missing });
-      if (reason !== undefined) testRun.skip(journeys, reason);
+      if (reason === undefined) continue;
+      announce(`the journeys in ${journeys.title} are skipped: ${reason}`);
+      testRun.skip(journeys, reason);
     }
   }
 

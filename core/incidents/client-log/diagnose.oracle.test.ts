@@ -1,15 +1,16 @@
 /** A diagnosis may say that it can't tell, but never the opposite of what happened to a modelled client. */
 import { expect, test } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
+import { sampledSeeds } from '../../../e2e/suite/sampled.ts';
 import { episodeOf, falseClaims, logCases } from '../fixtures/client-oracle.ts';
 import { diagnoseLogs } from './diagnose.ts';
 
-const runs = sampled(1000, 96);
+const seeds = sampledSeeds(1000, 96);
+const runs = seeds.length;
 
 test(`${runs} runs, whole and damaged, get no false diagnosis`, { timeout: 120_000 }, () => {
   const wrong: string[] = [];
   const counts = { whole: 0, withCause: 0, proven: 0, expired: 0 };
-  for (let seed = 0; seed < runs; seed++)
+  for (const seed of seeds)
     for (const logCase of logCases(seed)) {
       const { library, damage, files } = logCase;
       for (const judgement of diagnoseLogs(files).flatMap((log) => log.judgement ?? [])) {

@@ -51,7 +51,7 @@ test('the line that ended this very session is cited, and no cause that it rules
         expect(text).toMatch(/^A client most likely closed the session/);
       expect(diagnosisOf(client, linesAbout('0x39511aa00c40022'), zoneMs)).toBe(diagnosisOf(client, []));
     }),
-    { seed: 1, numRuns: sampled(500) },
+    { numRuns: sampled(500) },
   );
 });
 

@@ -8,7 +8,6 @@ import { findJUnit } from '../../../e2e/junit/find-junit.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { briefJvm } from '../../../e2e/servers/java.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
-import { isSampled } from '../../../e2e/suite/sampled.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
 const kazoo = findKazooPython();
@@ -44,7 +43,7 @@ describe.concurrent('a pause breaks the job that writes without its lock, and no
   );
 
   // CI still runs this job, in e2e/junit.
-  test.skipIf(isSampled)('with Curator', { ...needs(jars), timeout }, async (context) => {
+  test('with Curator', { tags: 'nightly', ...needs(jars), timeout }, async (context) => {
     const folder = mkdtempSync(join(tmpdir(), 'zootrope-job-'));
     const compile = [
       ...briefJvm.map((option) => `-J${option}`),

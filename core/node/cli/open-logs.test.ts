@@ -80,7 +80,7 @@ test('no output of open has a part of a secret with a known shape', { timeout: 1
     (text) => JSON.stringify({ time, level: 'error', msg: 'zookeeper rejected', err: { detail: text } }),
   ];
   const cases = fc.tuple(fc.array(shapedSecret, { minLength: 1, maxLength: 8 }), fc.nat(280));
-  for (const [at, [secrets, padding]] of fc.sample(cases, { seed: 1, numRuns: sampled(90) }).entries()) {
+  for (const [at, [secrets, padding]] of fc.sample(cases, { numRuns: sampled(90) }).entries()) {
     // The padding moves the secrets across the places where a quote is cut.
     const text = `${'. '.repeat(padding / 2)}${secrets.map((secret) => secret.text).join(' ')}`;
     const expiry = `${time} WARN Unable to reconnect to ZooKeeper service, session 0x1a has expired ${text}`;

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { once } from 'node:events';
 import fc from 'fast-check';
 import { describe, expect, test, vi, type TestContext } from 'vitest';
-import { sampled } from '../../../e2e/suite/sampled.ts';
+import { sampledSeeds } from '../../../e2e/suite/sampled.ts';
 import * as clientExports from '../client.ts';
 import { clientPresets, connect, type Lock, type Watcher, type ZooKeeper } from '../client.ts';
 import { startEnsemble } from '../testing.ts';
@@ -120,7 +120,7 @@ test('every export and method has a story, or takes no function', async (context
   expect(Object.keys(clientExports).toSorted()).toEqual(['Unreachable', 'ZooKeeperError', 'clientPresets', 'connect']);
 });
 
-test.for(Array.from({ length: sampled(20) }, (_, seed) => seed))(
+test.for(sampledSeeds(20))(
   'concurrent callers of one client keep their contexts, with seed %i',
   async (seed, context) => {
     const { zoo, zk } = await setUp(context);

@@ -56,7 +56,7 @@ function shownOf(text: string) {
 }
 
 test('only a true and tested text gets a tick, and every part of an untested one says so', { timeout: 120_000 }, () => {
-  const wrong = fc.sample(fences, { seed: 1, numRuns: sampled(1000, 36) }).flatMap((fence) => {
+  const wrong = fc.sample(fences, { numRuns: sampled(1000, 36) }).flatMap((fence) => {
     const { story, truth, lateS, seed, caption } = fence;
     const lines = truth === 'only fault misses' ? story.lines.slice(0, 1) : story.lines;
     const isUntested = truth.endsWith('misses');
@@ -176,7 +176,7 @@ test.for(Object.keys(carriers))(
     onTestFinished(() => void vi.unstubAllEnvs());
     vi.stubEnv('CI', '');
     for (const [at, { story, choices, nodeEnv, extension }] of fc
-      .sample(drafts, { seed: 1, numRuns: sampled(40, 4) })
+      .sample(drafts, { numRuns: sampled(40, 4) })
       .entries()) {
       const folder = mkdtempSync(join(tmpdir(), 'zootrope-oracle-'));
       onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
-import { isSampled } from '../../../e2e/suite/sampled.ts';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { allSets } from '../../../lessons/extras/playground/sets.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { choose } from '../../../lessons/kit/choose.ts';
@@ -22,7 +22,7 @@ import { startZootrope } from '../fixtures/zootrope.ts';
 import { refuseUnsupported } from './faults.ts';
 
 /** These are short, and between them delete, overwrite and create znodes. */
-const sample = [
+const shortRuns = [
   'registration/always-replacing',
   'build-a-lock/ephemeral',
   'runs-twice/corrected',
@@ -44,12 +44,18 @@ function canRun({ ensemble, faults }: Scenario): boolean {
   }
 }
 
-function plannedRuns(): { id: string; paths: string[]; forMs: number }[] {
+interface PlannedRun {
+  id: string;
+  paths: string[];
+  forMs: number;
+}
+
+function plannedRuns(isWanted: (id: string) => boolean): PlannedRun[] {
   const variants = [...lessons, ...primerModels, ...allSets]
     .flatMap(withEarlier)
     .flatMap((model) => model.variants.map(({ id }) => ({ id: `${model.id}/${id}`, model, variant: id })))
     .filter(({ id }, at, all) => all.findIndex((other) => other.id === id) === at)
-    .filter(({ id }) => !isSampled || sample.includes(id));
+    .filter(({ id }) => isWanted(id));
   return variants.flatMap(({ id, model, variant }) => {
     const simulation = simulationFor({ servers: 1 }, model, choose(model, { variant }));
     if (!canRun(simulation.scenario)) return [];
@@ -81,9 +87,8 @@ async function begin(id: string, on: string): Promise<ReturnType<typeof startZoo
   return running;
 }
 
-test('no run of a lesson touches a znode that was there', { ...needs(anyZooKeeper), timeout: 1_200_000 }, async () => {
-  const waiting = plannedRuns().sort((a, b) => b.forMs - a.forMs);
-  expect(waiting.map(({ id }) => id)).toEqual(expect.arrayContaining(sample));
+async function expectNothingTouched(runs: PlannedRun[]): Promise<void> {
+  const waiting = runs.toSorted((a, b) => b.forMs - a.forMs);
   const home = `/owned-${process.pid}`;
   const paths = [...new Set(['', ...waiting.flatMap((run) => run.paths)])].map((path) => home + path);
   onTestFinished(() =>
@@ -114,4 +119,15 @@ test('no run of a lesson touches a znode that was there', { ...needs(anyZooKeepe
   await Promise.all(Array.from({ length: atOnce }, runInTurn));
   expect.soft(await inSession((zk) => statsBelow(zk, home))).toEqual(before);
   expect(failures).toEqual([]);
+}
+
+test('four short runs touch no znode that was there', needs(anyZooKeeper), async () => {
+  const runs = plannedRuns((id) => shortRuns.includes(id));
+  expect(runs).toHaveLength(shortRuns.length);
+  await expectNothingTouched(runs);
+});
+
+test('nor does any other run', { ...needs(anyZooKeeper), tags: 'nightly', timeout: 1_200_000 }, async () => {
+  const runs = plannedRuns((id) => !shortRuns.includes(id));
+  await expectNothingTouched(sampleOf(runs, atOnce));
 });

@@ -94,7 +94,7 @@ test('in any nesting of wrappers, attempts, aborts and meaningOf run as their ca
       });
       expect(crossed()).toEqual([]);
     }),
-    { seed: 1, numRuns: sampled(300, 40) },
+    { numRuns: sampled(300, 40) },
   );
   expect(kinds()).toEqual(['abort', 'attempt', 'meaningOf']);
 }, 120_000);

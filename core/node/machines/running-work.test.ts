@@ -73,7 +73,7 @@ test('whatever ends a call early, a limit never runs more work than it has place
         expect(most).toBe(places);
       },
     ),
-    { seed: 1, numRuns: sampled(1000, 150) },
+    { numRuns: sampled(1000, 150) },
   );
 }, 120_000);
 

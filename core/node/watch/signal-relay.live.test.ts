@@ -50,7 +50,7 @@ describe.skipIf(process.platform === 'win32')('the program gets each signal once
       signals.flatMap((signal) => (stream.next().value as Target[]).map((target) => [signal, target])),
     );
 
-  test.for(fc.sample(plans, { seed: 1, numRuns: sampled(5) }).map((sends) => ({ sends })))(
+  test.for(fc.sample(plans, { numRuns: sampled(5) }).map((sends) => ({ sends })))(
     'whether it is sent to watch or to the group: %#',
     ({ sends }) => expectEachOnce(sends as [NodeJS.Signals, Target][]),
   );

@@ -1,8 +1,7 @@
 /**
  * The simulated server against Apache ZooKeeper: put the same to both, and they say the same.
  *
- * `CONVERSATIONS=500 npx vitest run core/simulator/sim/differential.live.long.test.ts` takes longer; `FIRST_SEED` begins elsewhere. A
- * failure names its seed.
+ * `CONVERSATIONS=500 npx vitest run core/simulator/sim/differential.live.long.test.ts` takes longer. A failure names its seed.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { javaZooKeeper, startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
@@ -10,15 +9,14 @@ import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-
 import type { RunningZooKeeper } from '../../../e2e/servers/running-zookeeper.ts';
 import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
-import { sampled } from '../../../e2e/suite/sampled.ts';
+import { sampledSeeds } from '../../../e2e/suite/sampled.ts';
 import { converse } from './fixtures/converse.ts';
 import { dialSimulated } from './fixtures/dial-simulated.ts';
 import { dialTcp } from './fixtures/dial-tcp.ts';
 import { faultyConversation, shortTimeoutMs } from './fixtures/faulty-conversation.ts';
 import { randomConversation } from './fixtures/random-conversation.ts';
 
-const { CONVERSATIONS: count = sampled(15), FIRST_SEED: first = '1' } = process.env;
-const seeds = Array.from({ length: Number(count) }, (_, at) => Number(first) + at);
+const seeds = sampledSeeds(Number(process.env['CONVERSATIONS'] ?? 15));
 /** A look in the middle of a conversation would be a write that nobody has asked for. */
 const properties = { 'znode.container.checkIntervalMs': 86_400_000 };
 const strict = { extendedTypesEnabled: true, enforceQuota: true, reconfigEnabled: true };

@@ -41,7 +41,7 @@ test.afterAll(async () => {
   rmSync(root, { recursive: true });
 });
 
-test('the home page leads to a lesson, which runs in a worker', async () => {
+test('the home page leads to a lesson, which runs in a worker', { tag: '@quick' }, async () => {
   await page.goto('');
   await page.getByRole('link', { name: 'Two holders' }).first().click();
   await expect(page).toHaveURL(/two-holders\.html/);
@@ -50,27 +50,27 @@ test('the home page leads to a lesson, which runs in a worker', async () => {
   await expect(verdictIn(figure)).toHaveAttribute('data-mark');
 });
 
-test('Explore shows a recording beside the run', async () => {
+test('Explore shows a recording beside the run', { tag: '@quick' }, async () => {
   await page.goto('explore.html#/two-holders/as-written?v=1&beside=recorded');
   await expect(page.getByRole('heading', { name: /^On Apache ZooKeeper \d/ })).toBeVisible();
 });
 
 // The search waits for every story to be made.
-test('the home page’s search leads to a lesson', { tag: '@long' }, async () => {
+test('the home page’s search leads to a lesson', async () => {
   await page.goto('');
   await page.getByRole('textbox', { name: 'What happened to you?' }).fill('fencing token');
   await page.getByRole('list', { name: 'Found' }).getByRole('link', { name: 'Two holders' }).click();
   await expect(page).toHaveURL(/two-holders\.html/);
 });
 
-test('a map is there, and so is a text’s run', { tag: '@long' }, async () => {
+test('a map is there, and so is a text’s run', async () => {
   await page.goto('two-holders-map.html');
   await expect(page.getByRole('application', { name: 'The code as it is: harm from 13 s' })).toBeVisible();
   await page.goto('write.html');
   await expect(page.getByText('True. Ana writes the report over Bo’s')).toBeVisible();
 });
 
-test('the manual’s embedded figure plays, and runs another seed', { tag: '@long' }, async () => {
+test('the manual’s embedded figure plays, and runs another seed', async () => {
   await page.goto('manual-embed-element.html');
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await figure.getByRole('button', { name: 'Back' }).click();
@@ -81,13 +81,13 @@ test('the manual’s embedded figure plays, and runs another seed', { tag: '@lon
   await expect(page.getByRole('figure').getByRole('img')).toBeVisible();
 });
 
-test('texts and pictures are made on demand, and other addresses aren’t found', { tag: '@long' }, async () => {
+test('texts and pictures are made on demand, and other addresses aren’t found', async () => {
   expect(await (await page.request.get('lease.md')).text()).toMatch(/^# .*\blease\b/s);
   expect((await (await page.request.get('lease.png')).body()).toString('latin1', 1, 4)).toBe('PNG');
   expect((await page.request.get('no-such-lesson.html')).status()).toBe(404);
 });
 
-test('an open lesson follows an edit of its story', { tag: '@long' }, async () => {
+test('an open lesson follows an edit of its story', async () => {
   await page.goto('lease.html#1');
   await expect(page.getByRole('button').first()).toBeVisible();
   const file = join(root, 'lessons/lease/story.md');
@@ -96,7 +96,7 @@ test('an open lesson follows an edit of its story', { tag: '@long' }, async () =
   await expect(page.getByRole('figure', { name: word })).toBeVisible();
 });
 
-test('the waiting page says what it waits for, and opens the beat that was asked for', { tag: '@long' }, async () => {
+test('the waiting page says what it waits for, and opens the beat that was asked for', async () => {
   let finish!: () => void;
   const isReady = new Promise<void>((resolve) => (finish = resolve));
   let isFirst = true;
@@ -113,7 +113,7 @@ test('the waiting page says what it waits for, and opens the beat that was asked
   await expect(page.locator('#app figure#guess')).toBeInViewport();
 });
 
-test('an open lesson follows an edit of its painter', { tag: '@long' }, async () => {
+test('an open lesson follows an edit of its painter', async () => {
   await page.goto('lease.html#guess');
   const stage = page.locator('#app #guess .run-stage');
   await expect(stage).toBeVisible();

@@ -105,7 +105,7 @@ describe('messages', () => {
         expect(ids(/put (..)(?! \(delayed)/)).toEqual(ids(/got (..)/));
         for (const id of ids(/got (..)/)) expect(rows.find((row) => row.includes(id))).toContain('put');
       }),
-      { seed: 3, numRuns: sampled(8) },
+      { numRuns: sampled(8) },
     );
   });
 });

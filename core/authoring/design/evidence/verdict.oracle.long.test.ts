@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { sampled } from '../../../../e2e/suite/sampled.ts';
+import { sampledSeeds } from '../../../../e2e/suite/sampled.ts';
 import { designOf } from '../fixtures/design-of.ts';
 import { judgeKnownDesigns } from '../fixtures/known-designs.ts';
 
 test('no verdict is the opposite of the truth, and whole evidence always gets one', { timeout: 900_000 }, async () => {
-  expect(await judgeKnownDesigns(sampled(1000), designOf)).toEqual({ wrong: [], undecided: [] });
+  expect(await judgeKnownDesigns(sampledSeeds(1000, 42), designOf)).toEqual({ wrong: [], undecided: [] });
 });

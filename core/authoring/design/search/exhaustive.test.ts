@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sampled } from '../../../../e2e/suite/sampled.ts';
+import { seed } from '../../../../e2e/suite/seed.ts';
 import { range } from '../../../collections/range.ts';
 import type { Disturbance } from '../../../machines/program/design-protocol.ts';
 import type { DesignCase } from '../design.ts';
@@ -80,8 +81,6 @@ function smallestByEnumeration(designCase: DesignCase): string | undefined {
   const all = [[], ...singles, ...pairs];
   return sizes.find((size) => all.some((each) => sizeOf(each) === size && !designCase.run(each).claims[0]!.holds));
 }
-
-const seed = Number(process.env['ZOOTROPE_SEED'] ?? 1);
 
 /** Whatever the seed, one needs a late message and one a fault. */
 const examples = [

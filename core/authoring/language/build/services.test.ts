@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampled } from '../../../../e2e/suite/sampled.ts';
+import { sampledSeeds } from '../../../../e2e/suite/sampled.ts';
 import { replay } from '../../../kernel/replay.ts';
 import { presets, type PresetId } from '../../../machines/lock-service/presets.ts';
 import { hostOfClient } from '../parse/services.ts';
@@ -14,13 +14,13 @@ test('every preset can be named, and implies its service', () => {
 });
 
 test.each(ids)('with %s and no fault, all take turns, and the run replays', (id) => {
-  for (let seed = 1; seed <= sampled(10); seed++) {
+  for (const [at, seed] of sampledSeeds(10).entries()) {
     const played = runLines([workers, `client ${id}`, 'expect 6 writes', 'expect no write without the lock'], seed);
     expect(
       played.judged?.map(({ holds }) => holds),
       `seed ${seed}`,
     ).toEqual([true, true]);
-    if (seed === 1) expect(replay(played.run!.trace, played.setup!.actors).records).toEqual(played.run!.trace.records);
+    if (at === 0) expect(replay(played.run!.trace, played.setup!.actors).records).toEqual(played.run!.trace.records);
   }
 });
 

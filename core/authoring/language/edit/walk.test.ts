@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sampled } from '../../../../e2e/suite/sampled.ts';
+import { seed as firstSeed } from '../../../../e2e/suite/seed.ts';
 import { run } from '../index.ts';
 import { additions, choicesAt, controlsIn, stepNumber } from './index.ts';
 
@@ -23,7 +24,7 @@ function press(text: string, pick: ReturnType<typeof picker>): string {
   return pick(choicesAt(text, from))?.text ?? text;
 }
 
-test.each(starts.map((start, at) => ({ ...start, seed: at + 1 })))(
+test.each(starts.map((start, at) => ({ ...start, seed: at + firstSeed })))(
   'every text on a random walk from “$label” runs',
   { timeout: 2000 * presses },
   ({ text: first, seed }) => {

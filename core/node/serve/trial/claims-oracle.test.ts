@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../../../e2e/suite/sampled.ts';
+import { sampledSeeds } from '../../../../e2e/suite/sampled.ts';
 import { damages, judgeStory, type Damage, type JudgedStory, type Work } from './fixtures/lock-story.ts';
 
 async function judgeAll(work: Work, runs: number, damage?: Damage): Promise<JudgedStory[]> {
   const judged: JudgedStory[] = [];
-  for (let seed = 1; seed <= sampled(runs); seed++) judged.push(await judgeStory(work, seed, damage));
+  for (const seed of sampledSeeds(runs)) judged.push(await judgeStory(work, seed, damage));
   return judged;
 }
 
@@ -20,6 +20,6 @@ describe.each<Work>(['writes', 'deletes', 'requests'])('a check of %s', (work) =
   });
 
   test.each(damages)('never says the opposite of the truth: %s', async (damage) => {
-    expect((await judgeAll(work, 1000 / damages.length, damage)).filter(isFalse)).toEqual([]);
+    expect((await judgeAll(work, Math.floor(1000 / damages.length), damage)).filter(isFalse)).toEqual([]);
   });
 });

@@ -61,7 +61,7 @@ async function play(writes: readonly Write[]): Promise<{ failure: string | undef
 }
 
 const write = fc.record({ place: fc.constantFrom(...places), who: fc.constantFrom<Write['who'][]>('ana', 'bo') });
-const generated = fc.sample(fc.array(write, { minLength: 2, maxLength: 3 }), { seed: 1, numRuns: sampled(40) });
+const generated = fc.sample(fc.array(write, { minLength: 2, maxLength: 3 }), { numRuns: sampled(40) });
 
 test('a write without the lock fails its test or else the run, wherever it is', { timeout: 120_000 }, async () => {
   for (const writes of [...places.map((place): Write[] => [{ place, who: 'bo' }]), ...generated]) {
