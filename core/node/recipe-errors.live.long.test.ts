@@ -120,7 +120,7 @@ describe('on a real ZooKeeper', needs(startableZooKeeper), () => {
   }
 
   test.concurrent.for(sampleOf(rows, 20))('%s: %s, number %i', async ([, label, nth, story], { expect }) => {
-    // The warning about watches names no path, so refusals.live.test.ts tests it.
+    // The warning about watches names no path, so refusals.live.long.test.ts tests it.
     const lasting: ErrorName[] = label === 'setWatches' ? [] : ['Throttled', 'NoAuth'];
     const faults = [
       ...errorsFor(label).map((error) => ({ label, nth, error, lasts: false })),

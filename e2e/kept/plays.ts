@@ -1,4 +1,4 @@
-/** `plays.json`: links to plays of a primer. `web/player/link.test.ts` compares whole runs; this checks that the page opens them. */
+/** `plays.json`: links to plays of a primer. `web/player/link.long.test.ts` compares whole runs; this checks that the page opens them. */
 import type { Locator, Page } from 'playwright';
 import type { Probe } from './probe.ts';
 import type { Project } from './project.ts';

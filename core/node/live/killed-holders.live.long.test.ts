@@ -1,7 +1,7 @@
 /**
  * Processes that hold locks are killed, many at staggered instants, and their locks go to those who wait: how long that
  * takes with Apache ZooKeeper, and with the embedded server. The same many times in virtual time, held against what was
- * measured elsewhere: core/simulator/sim/killed-holders.test.ts.
+ * measured elsewhere: core/simulator/sim/killed-holders.long.test.ts.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-/** Keeps lessons/README.md and FORMAT.md true. `e2e/scripts/new-lesson.long.test.ts` follows their steps. */
+/** Keeps lessons/README.md and FORMAT.md true. `e2e/scripts/new-lesson.nightly.test.ts` follows their steps. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { commonEvents } from '../story/events.ts';

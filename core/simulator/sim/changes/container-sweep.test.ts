@@ -4,7 +4,7 @@ import { containerSweep } from './container-sweep.ts';
 import { DataTree } from '../tree/data-tree.ts';
 import type { Txn, ZnodeKind } from '../tree/txn.ts';
 
-// That they go at all is in containers.live.test.ts; here is when.
+// That they go at all is in containers.live.long.test.ts; here is when.
 
 function treeOf() {
   const tree = new DataTree(0);
