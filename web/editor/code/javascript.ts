@@ -18,12 +18,39 @@ const colours = HighlightStyle.define([
   { tag: tags.keyword, class: 'cm-keyword' },
 ]);
 
+/** Enough for any keystroke, and few enough that a huge paste doesn't freeze the page. */
+const stepsAtOnce = 5000;
+
+/**
+ * Designs can be written in TypeScript.
+ *
+ * After an edit, CodeMirror stops the parser at the first step that ends more than 20 ms later, and code that isn't parsed gets
+ * no indentation. A busy machine can take that long without doing any work, so this parser takes many steps as one.
+ */
+const language = typescriptLanguage.configure({
+  wrap: (parse) => ({
+    advance() {
+      for (let step = 0; step < stepsAtOnce; step++) {
+        const tree = parse.advance();
+        if (tree) return tree;
+      }
+      return null;
+    },
+    stopAt: (position) => parse.stopAt(position),
+    get parsedPos() {
+      return parse.parsedPos;
+    },
+    get stoppedAt() {
+      return parse.stoppedAt;
+    },
+  }),
+});
+
 /** @param globals what the code can use without declaring it. */
 export function javascript(globals: readonly ApiWord[]): Extension {
   const complete = (context: CompletionContext) => completeFrom(globals, context);
   return [
-    // Designs can be written in TypeScript.
-    typescriptLanguage,
+    language,
     syntaxHighlighting(colours),
     indentOnInput(),
     bracketMatching(),
