@@ -131,9 +131,9 @@ function falseBeliefsOf(beliefs: readonly Period[], holders: readonly Period[]):
   });
 }
 
-/** Whether the process was frozen or dead at a moment, and its recording shows that it had sent nothing for a whole timeout. */
-function isSilentAt({ freezes, killed, isPrompt, recordedSendsMs }: Life, ms: number): boolean {
-  if (recordedSendsMs.some((sentMs) => ms - sessionTimeoutMs < sentMs && sentMs < ms)) return false;
+/** Whether the process was frozen or dead at an expiry, and recorded no send from a timeout before it until the observer heard. */
+function isSilentAt({ freezes, killed, isPrompt, recordedSendsMs }: Life, [ms, heardMs]: Bracket): boolean {
+  if (recordedSendsMs.some((sentMs) => ms - sessionTimeoutMs < sentMs && sentMs < heardMs)) return false;
   if (killed && isPrompt && killed[1] < ms && ms < killed[0] + sessionTimeoutMs) return true;
   return freezes.some(({ fromMs, toMs }) => fromMs < ms && ms < toMs);
 }
@@ -141,6 +141,8 @@ function isSilentAt({ freezes, killed, isPrompt, recordedSendsMs }: Life, ms: nu
 /**
  * The observer sees only that a znode has gone. So an expiry has to be drawn only if it came at its time, took a znode of this lock
  * that its owner had not let go, and its client was either told or silent for a whole timeout. Any other is allowed to be unknown.
+ *
+ * The recording has only the time at which the observer heard of the deletion, so whatever the client did until then may have caused it.
  */
 function expiriesOf(truth: Truth, path: string): Fact[] {
   return truth.sessions.flatMap(({ id, name, expiredMs, isForced }): Fact[] => {
@@ -150,9 +152,9 @@ function expiriesOf(truth: Truth, path: string): Fact[] {
     const latestMs = isOfThisLock ? Math.max(...taken.map(({ deleted }) => deleted![1])) : Infinity;
     const isEvident = (life: Life) =>
       life.log.some((entry) => entry.session === id && certainty(life, entry) === 'certain') ||
-      (life.name === name && isSilentAt(life, expiredMs));
+      (life.name === name && isSilentAt(life, [expiredMs, latestMs]));
     const isLetGo = ({ job, type, at }: LogEntry) =>
-      job === path && (type === 'stops' || type === 'givesUp') && at[1] > taken[0]!.created[0] && at[0] < expiredMs;
+      job === path && (type === 'stops' || type === 'givesUp') && at[1] > taken[0]!.created[0] && at[0] < latestMs;
     const isPlain =
       isOfThisLock && !isForced && !truth.lives.some((life) => life.name === name && life.log.some(isLetGo));
     const is = !isOfThisLock ? 'possible' : isPlain && truth.lives.some(isEvident) ? 'certain' : 'unrecorded';
