@@ -8,20 +8,21 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { groupBy } from '../../core/collections/group-by.ts';
 import { temporaryFolder } from '../../core/node/recording/temporary-folder.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { findPosix } from '../servers/find-system-feature.ts';
 import { needs } from '../suite/needs.ts';
-import { sampled } from '../suite/sampled.ts';
+import { isSampled, sampleOf } from '../suite/sampled.ts';
 import { judge, type Judgement } from './judge.ts';
 import { planOf } from './plan.ts';
 import { play, type Played, type Shot } from './play.ts';
 
-const runCount = sampled(200, 10);
+/** Ten seeds in a row begin with every kind of fault, and one of them has a trimmed history. */
+const rows = Array.from({ length: 20 }, (_, row) => Array.from({ length: 10 }, (_, at) => 10 * row + at));
 /** A run mostly waits. */
 const atOnce = 5;
 const kinds = ['holder', 'belief', 'false belief', 'overlap', 'expiry', 'try', 'breaker', 'freeze', 'death'];
+const phrases = [' try 2 ', ' failed', ' timedOut', ' cancelled', ' rejected', ' open', ' half-open'];
 
 interface Run extends Played {
   seed: number;
@@ -50,16 +51,70 @@ function keep(seed: number, recordings: string, { truth, shots }: Played): void 
   for (const [at, { ndjson }] of shots.entries()) writeFileSync(`${folder}/${at}.ndjson`, ndjson);
 }
 
-describe(`in ${runCount} runs of real processes under faults`, needs(findPosix()), () => {
-  const runs: Run[] = [];
-  const saved = () => runs.flatMap(({ judged }) => judged.filter(({ isLive }) => !isLive));
+const swapNames = (text: string) => text.replace(/"(ana|bo)\b/g, (_, name) => (name === 'ana' ? '"bo' : '"ana'));
+const shiftBy = (ms: number) => (text: string) =>
+  text.replace(/(?<="zeroMs":)[\d.]+/, (zeroMs) => String(Number(zeroMs) + ms));
 
+/** A mistake, how to put it into a trace, and what the oracle has to say about it. */
+type Mistake = [name: string, spoil: (ndjson: string) => string, complaint: RegExp];
+
+const mistakes: Mistake[] = [
+  ['two processes with each other’s names', swapNames, /invented holder/],
+  ['everything 20 ms early', shiftBy(-20), /invented holder/],
+  ['everything 20 ms late', shiftBy(20), /invented try/],
+  ['an expiry left out', (text) => text.replaceAll('"change":"expired"', '"change":"closed"'), /missed expiry/],
+  ['a wrong try number', (text) => text.replaceAll('"attempt":2', '"attempt":3'), /invented try: \w+ try 3/],
+  [
+    'a failure drawn as a success',
+    (text) => text.replaceAll('"outcome":{"type":"failed"', '"outcome":{"type":"succeeded"'),
+    /invented try: .* succeeded/,
+  ],
+  [
+    'a breaker that never opens',
+    (text) => text.replace(/"to":"open[\w.]*"/g, '"to":"closed"'),
+    /missed breaker: \w+ open/,
+  ],
+  [
+    'a belief that outlasts its release',
+    (text) => text.replaceAll('"to":"releasing"', '"to":"held"'),
+    /invented belief/,
+  ],
+  ['a death drawn as a freeze', (text) => text.replaceAll('"type":"kill"', '"type":"pause"'), /missed death/],
+  ['a freeze left out', (text) => text.replaceAll('"type":"pause"', '"type":"none"'), /missed freeze/],
+];
+
+function isNoticed([, spoil, complaint]: Mistake, runs: readonly Run[]): boolean {
+  return runs.some(({ truth, shots }) => {
+    const { ndjson, path } = shots.at(-1)!;
+    return judge(readTrace(spoil(ndjson)), truth, path, false).disagreements.some((text) => complaint.test(text));
+  });
+}
+
+const savedIn = (runs: readonly Run[]) => runs.flatMap(({ judged }) => judged.filter(({ isLive }) => !isLive));
+
+/** @returns what has to occur in some picture, and hasn't. */
+function lackingIn(runs: readonly Run[]): string[] {
+  const agreed = savedIn(runs).flatMap((judged) => judged.agreed);
+  return [
+    ...kinds.filter((kind) => !agreed.some((fact) => fact.kind === kind)),
+    ...phrases.filter((phrase) => !agreed.some(({ what }) => what.includes(phrase))),
+    ...(savedIn(runs).some(({ isTrimmed }) => isTrimmed) ? [] : ['a trimmed history']),
+  ];
+}
+
+describe('in runs of real processes under faults', needs(findPosix()), () => {
+  const runs: Run[] = [];
+
+  // On a busy machine, a fault can miss the moment at which it does harm. So a sample takes further rows while it lacks something.
   beforeAll(async () => {
-    const seeds = Array.from({ length: runCount }, (_, seed) => seed).values();
-    const worker = async () => {
-      for (const seed of seeds) runs.push(await runOf(seed));
-    };
-    await Promise.all(Array.from({ length: atOnce }, worker));
+    for (const row of sampleOf(rows, 4)) {
+      const seeds = row.values();
+      const worker = async () => {
+        for (const seed of seeds) runs.push(await runOf(seed));
+      };
+      await Promise.all(Array.from({ length: atOnce }, worker));
+      if (isSampled && lackingIn(runs).length === 0 && mistakes.every((mistake) => isNoticed(mistake, runs))) break;
+    }
   }, 1_800_000);
 
   test('the pictures invent nothing and miss nothing', () => {
@@ -70,54 +125,19 @@ describe(`in ${runCount} runs of real processes under faults`, needs(findPosix()
   });
 
   test('every kind of fact occurs, and few facts are unknown', () => {
-    const agreed = saved().flatMap((judged) => judged.agreed);
-    const unknown = saved().flatMap((judged) => judged.unknown);
-    const agreedBy = groupBy(agreed, ({ kind }) => kind);
+    const agreed = savedIn(runs).flatMap((judged) => judged.agreed);
+    const unknown = savedIn(runs).flatMap((judged) => judged.unknown);
     const counts = kinds.map((kind) => {
-      return { kind, agreed: agreedBy.get(kind)?.length ?? 0, unknown: unknown.filter((each) => each === kind).length };
+      const agreedCount = agreed.filter((fact) => fact.kind === kind).length;
+      return `${kind}: ${agreedCount} agreed, ${unknown.filter((each) => each === kind).length} unknown`;
     });
-    console.log(counts.map((count) => `${count.kind}: ${count.agreed} agreed, ${count.unknown} unknown`).join('\n'));
-    expect(counts.filter((count) => count.agreed === 0)).toEqual([]);
-    const said = agreed.map(({ what }) => what).join('\n');
-    for (const words of [' try 2 ', ' failed', ' timedOut', ' cancelled', ' rejected', ' open', ' half-open'])
-      expect(said).toContain(words);
-    expect(saved().some(({ isTrimmed }) => isTrimmed)).toBe(true);
+    console.log([`${runs.length} runs`, ...counts].join('\n'));
+    expect(lackingIn(runs)).toEqual([]);
     // Without this, a picture that drew one long gap would pass.
     expect(unknown.length).toBeLessThan(agreed.length / 10);
   });
 
-  const swapNames = (text: string) => text.replace(/"(ana|bo)\b/g, (_, name) => (name === 'ana' ? '"bo' : '"ana'));
-  const shiftBy = (ms: number) => (text: string) =>
-    text.replace(/(?<="zeroMs":)[\d.]+/, (zeroMs) => String(Number(zeroMs) + ms));
-
-  test.for<[string, (ndjson: string) => string, RegExp]>([
-    ['two processes with each other’s names', swapNames, /invented holder/],
-    ['everything 20 ms early', shiftBy(-20), /invented holder/],
-    ['everything 20 ms late', shiftBy(20), /invented try/],
-    ['an expiry left out', (text) => text.replaceAll('"change":"expired"', '"change":"closed"'), /missed expiry/],
-    ['a wrong try number', (text) => text.replaceAll('"attempt":2', '"attempt":3'), /invented try: \w+ try 3/],
-    [
-      'a failure drawn as a success',
-      (text) => text.replaceAll('"outcome":{"type":"failed"', '"outcome":{"type":"succeeded"'),
-      /invented try: .* succeeded/,
-    ],
-    [
-      'a breaker that never opens',
-      (text) => text.replace(/"to":"open[\w.]*"/g, '"to":"closed"'),
-      /missed breaker: \w+ open/,
-    ],
-    [
-      'a belief that outlasts its release',
-      (text) => text.replaceAll('"to":"releasing"', '"to":"held"'),
-      /invented belief/,
-    ],
-    ['a death drawn as a freeze', (text) => text.replaceAll('"type":"kill"', '"type":"pause"'), /missed death/],
-    ['a freeze left out', (text) => text.replaceAll('"type":"pause"', '"type":"none"'), /missed freeze/],
-  ])('the oracle notices %s', ([, spoil, complaint]) => {
-    const isNoticed = ({ truth, shots }: Run) => {
-      const { ndjson, path } = shots.at(-1)!;
-      return judge(readTrace(spoil(ndjson)), truth, path, false).disagreements.some((text) => complaint.test(text));
-    };
-    expect(runs.some(isNoticed)).toBe(true);
+  test.for(mistakes)('the oracle notices %s', (mistake) => {
+    expect(isNoticed(mistake, runs)).toBe(true);
   });
 });
