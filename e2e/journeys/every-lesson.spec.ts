@@ -111,3 +111,12 @@ test('a label that goes while it is measured is not covered by what takes its pl
   });
   expect(await illegibleText(page)).toEqual([]);
 });
+
+test('axe judges the colours at which a transition ends', async ({ page }) => {
+  await page.setContent('<!doctype html><p style="color: #eee">Dawn</p>');
+  await page.locator('p').evaluate((text) => {
+    text.getAnimations();
+    text.style.cssText = 'color: black; transition: color 3s step-end';
+  });
+  expect((await violations(page)).join()).not.toContain('color-contrast');
+});

@@ -22,6 +22,19 @@ test('the opening picture replays its run, can be paused, and rests on the damag
   await expect(alert).toHaveAttribute('data-due', 'true');
 });
 
+test('with reduced motion, the opening picture changes its theme at once', { tag: '@ci' }, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('session.html');
+  const fading = await page.locator('#app .incident .store').evaluate((store) => {
+    // Asking for the animations brings the styles up to date, so the switch has a colour to start from.
+    store.getAnimations({ subtree: true });
+    document.querySelector<HTMLElement>('#switchTheme')!.click();
+    return store.getAnimations({ subtree: true }).length;
+  });
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  expect(fading).toBe(0);
+});
+
 test('one slider changes both closing runs, and the link keeps it', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('timing-not-load.html#end');
