@@ -656,6 +656,21 @@ describe('the source', () => {
     expect(cyclesIn(edges)).toEqual(['core/a.ts → core/x/b.ts → core/a.ts']);
   });
 
+  test('of core and the lessons raises only a literal to a literal power, since engines differ in the last bit', () => {
+    const powers: string[] = [];
+    for (const file of sources.filter((file) => /^(lessons|core(?!\/(node|guest|embedding\/stepper)))\//.test(file))) {
+      const text = read(file);
+      if (!text.includes(' ** ')) continue;
+      new Visitor({
+        BinaryExpression({ operator, left, right, start, end }) {
+          if (operator === '**' && (left.type !== 'Literal' || right.type !== 'Literal'))
+            powers.push(`${file}: ${text.slice(start, end)}`);
+        },
+      }).visit(parseSync(file, text).program);
+    }
+    expect(powers).toEqual([]);
+  });
+
   test('uses XState’s private fields in one file', () => {
     const users = sources.filter((file) => /\._(nodes|transitions|clock|parent|send|relay)\b/.test(read(file)));
     expect(users).toEqual(['core/kernel/xstate-internals.ts']);

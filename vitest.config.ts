@@ -56,6 +56,7 @@ export default defineConfig(({ mode }) => {
   return {
     test: {
       reporters: ['default', './e2e/suite/skip-reporter.ts'],
+      slowTestThreshold: 10_000,
       tags: [{ name: 'long' }, { name: 'nightly', description: 'A slow test in a long file. CI leaves it out.' }],
       projects: projects.map(([name, ending, settings], at) => ({
         extends: true,

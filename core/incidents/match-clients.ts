@@ -87,7 +87,7 @@ function* withoutZeros(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
 const hourMs = 3_600_000;
 
 /** This machine's offset from UTC, which is assumed for a log that names no zone. */
-// eslint-disable-next-line no-restricted-syntax -- reads the time zone, not the clock
+// oxlint-disable-next-line no-restricted-globals -- reads the time zone, not the clock
 const aheadMs = (localMs: number): number => localMs - Date.parse(new Date(localMs).toISOString().slice(0, -1));
 
 /** When the ensemble opened and expired each session, and the times around the losses. */

@@ -59,6 +59,7 @@ export function removerOf({ removedBy }: Ephemeral): string {
 /** @returns `2026-12-17T21:27:52.568Z`. */
 export function formatIsoTime(atMs: number): string {
   // A damaged log may have any time, and toISOString throws on one that is out of range.
+  // oxlint-disable-next-line no-restricted-globals -- calendar arithmetic, which reads no clock
   return Math.abs(atMs) <= 8.64e15 ? new Date(atMs).toISOString() : 'an unknown time';
 }
 

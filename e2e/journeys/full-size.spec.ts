@@ -1,7 +1,7 @@
 import { expect, test } from 'playwright/test';
 import { detail } from './page.ts';
 
-// core/node/cli/command-run.long.test.ts runs it to its end.
+// core/node/cli/command-run.nightly.test.ts runs it to its end.
 test(
   'the whole herd starts in the browser, can be stopped, and starts again',
   { tag: '@engines' },

@@ -147,6 +147,7 @@ export class ProcessReader {
   readonly #lineOf = (text: string): LogLines => {
     const atMs = this.#lastMs;
     const written = this.#stamp && quoted(this.#head.slice(this.#stamp.from, this.#stamp.end));
+    // oxlint-disable-next-line no-restricted-globals -- calendar arithmetic, which reads no clock
     const time = written && /^[\d.,]+$/.test(written) ? new Date(atMs).toISOString() : written;
     return { count: 1, atMs, lastMs: atMs, time, lastTime: time, file: this.#place, text: quotedRecord(text) };
   };

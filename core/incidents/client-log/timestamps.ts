@@ -194,6 +194,7 @@ const [comma, dot] = [44, 46];
 const dayMs = 86_400_000;
 
 /** Months count from 1. */
+// oxlint-disable-next-line no-restricted-globals -- calendar arithmetic, which reads no clock
 const utcMs = (year: number, month: number, day: number): number => Date.UTC(year, month - 1, day);
 
 /** Guesses the year: the latest one in which the date is not far past `nearMs`. */

@@ -13,7 +13,8 @@ export function eventTimes(timesMs: readonly number[], headingMs: number): strin
   const days = new Set([...timesMs, headingMs].map((atMs) => Math.floor(atMs / dayMs)));
   return timesMs.map((atMs) =>
     days.size > 1 && Math.abs(atMs) <= latestMs
-      ? new Date(atMs).toISOString().replace('T', ' ').slice(0, -1)
+      ? // oxlint-disable-next-line no-restricted-globals -- calendar arithmetic, which reads no clock
+        new Date(atMs).toISOString().replace('T', ' ').slice(0, -1)
       : timeOfDay(atMs),
   );
 }
