@@ -1,4 +1,4 @@
-/** The journeys through the built site. Those of the development server have their own configuration. */
+/** Every journey, with the built site on a server. */
 import { defineConfig } from 'playwright/test';
 import { chromiumProject, firefoxProject, journeySettings } from './e2e/journeys/settings.ts';
 
@@ -7,7 +7,6 @@ const port = process.env['E2E_PORT'] ?? '4319';
 export default defineConfig({
   ...journeySettings,
   testDir: 'e2e/journeys',
-  testIgnore: '**/e2e/journeys/dev-server/**',
   snapshotPathTemplate: 'e2e/snapshots/{arg}{ext}',
   use: { ...journeySettings.use, baseURL: `http://127.0.0.1:${port}/` },
   projects: [chromiumProject(), firefoxProject()],

@@ -16,27 +16,31 @@ const shapes: Shape[] = [
 ];
 const extended = (pictures: Shape[][]) => pictures.flatMap((picture) => shapes.map((shape) => [...picture, shape]));
 
-test('a picture that is painted over any other is the same as on an empty sheet', async ({ page }) => {
-  const input = join(import.meta.dirname, '../../web/stage/painter.ts');
-  const { output } = await build({ input, output: { format: 'iife', name: 'painter' }, write: false });
-  await page.addScriptTag({ content: output[0].code });
-  const pairs = extended(extended([[]]));
-  const firstWrong = await page.evaluate(
-    (pictures) => {
-      function sheetAfter(...series: Shape[][]): Element {
-        const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-        const paint = painter.createPainter();
-        for (const picture of series) paint(picture)(svg);
-        return svg;
-      }
-      for (const after of pictures) {
-        const fresh = sheetAfter(after);
-        const before = pictures.find((other) => !sheetAfter(other, after).isEqualNode(fresh));
-        if (before) return { before, after };
-      }
-      return undefined;
-    },
-    [[], ...pairs, ...extended(pairs)],
-  );
-  expect(firstWrong).toBeUndefined();
-});
+test(
+  'a picture that is painted over any other is the same as on an empty sheet',
+  { tag: '@quick' },
+  async ({ page }) => {
+    const input = join(import.meta.dirname, '../../web/stage/painter.ts');
+    const { output } = await build({ input, output: { format: 'iife', name: 'painter' }, write: false });
+    await page.addScriptTag({ content: output[0].code });
+    const pairs = extended(extended([[]]));
+    const firstWrong = await page.evaluate(
+      (pictures) => {
+        function sheetAfter(...series: Shape[][]): Element {
+          const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+          const paint = painter.createPainter();
+          for (const picture of series) paint(picture)(svg);
+          return svg;
+        }
+        for (const after of pictures) {
+          const fresh = sheetAfter(after);
+          const before = pictures.find((other) => !sheetAfter(other, after).isEqualNode(fresh));
+          if (before) return { before, after };
+        }
+        return undefined;
+      },
+      [[], ...pairs, ...extended(pairs)],
+    );
+    expect(firstWrong).toBeUndefined();
+  },
+);

@@ -1,4 +1,4 @@
-/** What Playwright's two configurations share: the one for the built site, and the one for the development server. */
+/** What Playwright's two configurations share: the one for every journey, and the one for `npm test`. */
 import { join } from 'node:path';
 import type { PlaywrightTestConfig, Project } from 'playwright/test';
 import { findFirefox, findHeadlessChromium, type Browser } from '../servers/find-browsers.ts';

@@ -5,12 +5,12 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, test, type Page } from 'playwright/test';
-import { waitingPage } from '../../../web/build/plugins/waiting.ts';
-import { copyCheckout } from '../../suite/copy-checkout.ts';
-import { openFigure, playFigure, verdictIn } from '../column-page.ts';
-import { watchForTrouble } from '../page.ts';
-import { lastingPort } from '../../servers/free-port.ts';
-import { violations } from '../violations.ts';
+import { waitingPage } from '../../web/build/plugins/waiting.ts';
+import { copyCheckout } from '../suite/copy-checkout.ts';
+import { openFigure, playFigure, verdictIn } from './column-page.ts';
+import { watchForTrouble } from './page.ts';
+import { lastingPort } from '../servers/free-port.ts';
+import { violations } from './violations.ts';
 
 let root: string;
 let server: ChildProcess;
@@ -41,7 +41,7 @@ test.afterAll(async () => {
   rmSync(root, { recursive: true });
 });
 
-test('the home page leads to a lesson, which runs in a worker', { tag: '@quick' }, async () => {
+test('the home page leads to a lesson, which runs in a worker', { tag: '@ci' }, async () => {
   await page.goto('');
   await page.getByRole('link', { name: 'Two holders' }).first().click();
   await expect(page).toHaveURL(/two-holders\.html/);
@@ -50,7 +50,7 @@ test('the home page leads to a lesson, which runs in a worker', { tag: '@quick' 
   await expect(verdictIn(figure)).toHaveAttribute('data-mark');
 });
 
-test('Explore shows a recording beside the run', { tag: '@quick' }, async () => {
+test('Explore shows a recording beside the run', { tag: '@ci' }, async () => {
   await page.goto('explore.html#/two-holders/as-written?v=1&beside=recorded');
   await expect(page.getByRole('heading', { name: /^On Apache ZooKeeper \d/ })).toBeVisible();
 });
@@ -87,7 +87,7 @@ test('texts and pictures are made on demand, and other addresses aren’t found'
   expect((await page.request.get('no-such-lesson.html')).status()).toBe(404);
 });
 
-test('an open lesson follows an edit of its story', async () => {
+test('an open lesson follows an edit of its story', { tag: '@ci' }, async () => {
   await page.goto('lease.html#1');
   await expect(page.getByRole('button').first()).toBeVisible();
   const file = join(root, 'lessons/lease/story.md');

@@ -1,0 +1,5 @@
+/** The journeys of `npm test`. They need no built site, so this configuration starts no server. */
+import { defineConfig } from 'playwright/test';
+import { chromiumProject, journeySettings } from './settings.ts';
+
+export default defineConfig({ ...journeySettings, grep: /@quick/, workers: 1, projects: [chromiumProject()] });
