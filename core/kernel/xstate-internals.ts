@@ -1,6 +1,6 @@
 /**
  * What we use of XState beyond its public API. Any minor version may change these, so look here first when a new one
- * fails xstate-range.live.long.test.ts.
+ * fails xstate-range.live.nightly.test.ts.
  */
 import { and, not, transition } from 'xstate';
 import type {

@@ -1,21 +1,24 @@
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { marked } from 'marked';
-import { expect, test } from 'vitest';
+import { publint } from 'publint';
+import { formatMessage } from 'publint/utils';
+import { expect, inject, test } from 'vitest';
 import { headingIds } from '../../web/build/manual/tokens.ts';
 import { downloadLimits } from './download-limits.ts';
+import { packedPackage } from './packed-package.ts';
 
-// npm 10 runs `prepare` despite --ignore-scripts, unless it has no shell to run it in.
-const pack = ['pack', '--dry-run', '--json', '--ignore-scripts', '--script-shell', 'true'];
-const [{ files, size }] = JSON.parse(execFileSync('npm', pack, { encoding: 'utf8' })) as [
-  { files: { path: string }[]; size: number },
-];
-const shipped = files.map(({ path }) => path);
+const { tarball, files: shipped } = packedPackage(inject('extraCaCerts'));
 const isShipped = (path: string) => shipped.some((file) => file === path || file.startsWith(posix.join(path, '/')));
 
 test('the tarball is within its limit', () => {
-  expect(size, '`npm pack --dry-run` lists the files').toBeLessThanOrEqual(downloadLimits.tarball);
+  expect(statSync(tarball).size, `"tar -tvf ${tarball}" lists the files`).toBeLessThanOrEqual(downloadLimits.tarball);
+});
+
+test('publint finds no fault in the tarball', async () => {
+  const pack = { tarball: new Uint8Array(readFileSync(tarball)).buffer };
+  const { messages, pkg } = await publint({ pack, strict: true, level: 'error' });
+  expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
 });
 
 function relativeLinksIn(page: string): string[] {

@@ -2,7 +2,6 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { isSampled } from '../suite/sampled.ts';
 import type { Placement, Site } from './test-site.ts';
 
 interface CachedSite {
@@ -41,7 +40,7 @@ export function testCache(site: Site, { build, folder, builtPage }: CachedSite):
     });
   });
 
-  test.skipIf(isSampled)('a build from the cache draws with another Zootrope of the same version', async () => {
+  test('a build from the cache draws with another Zootrope of the same version', async () => {
     const { project } = site;
     await expectBuilt('data-pagefind-ignore');
     const { output } = await project.run('grep -rl data-pagefind-ignore node_modules/zootrope/dist/core');
@@ -58,7 +57,7 @@ export function testCache(site: Site, { build, folder, builtPage }: CachedSite):
  * @param path where the server has the markup of the two figures.
  */
 export function testDevServer(site: Site, folder: string, start: string, path: string): void {
-  test.skipIf(isSampled)(`"${start}" shows a design that has become false, and goes on`, async () => {
+  test(`"${start}" shows a design that has become false, and goes on`, async () => {
     const { project } = site;
     const probe = createServer().listen(0, '127.0.0.1');
     await once(probe, 'listening');

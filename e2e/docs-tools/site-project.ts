@@ -5,11 +5,10 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { globSync } from 'tinyglobby';
-import manifest from '../../package.json' with { type: 'json' };
+import { inject } from 'vitest';
+import { linkTree } from '../built/link-tree.ts';
+import { packedPackage } from '../built/packed-package.ts';
 import { unlessGone } from '../suite/processes.ts';
-
-const root = join(import.meta.dirname, '../..');
 
 /** No tool may report on its use or look for updates, and none should know that it runs in a test. */
 const quiet = {
@@ -50,6 +49,8 @@ export class SiteProject {
 
   write(file: string, text: string): void {
     fs.mkdirSync(dirname(join(this.folder, file)), { recursive: true });
+    // A package's files are shared with other projects.
+    if (file.startsWith('node_modules/')) fs.rmSync(join(this.folder, file), { force: true });
     fs.writeFileSync(join(this.folder, file), text);
   }
 
@@ -102,34 +103,11 @@ export class SiteProject {
   }
 }
 
-/** Bundlers treat a package differently if a symbolic link leads out of the project, and a copy would take much longer. */
-function linkTree(from: string, to: string): void {
-  fs.mkdirSync(to, { recursive: true });
-  for (const entry of fs.readdirSync(from, { withFileTypes: true })) {
-    const [source, target] = [join(from, entry.name), join(to, entry.name)];
-    if (entry.isDirectory()) linkTree(source, target);
-    else if (entry.isSymbolicLink()) fs.symlinkSync(fs.readlinkSync(source), target);
-    else
-      try {
-        fs.linkSync(source, target);
-      } catch {
-        // The temporary folder is on another file system.
-        fs.copyFileSync(source, target);
-      }
-  }
-}
-
-/** Copies the published files. Of our own site, which is large, only the element is needed. */
+/** Our dependencies go inside our folder, where npm puts them if the tool has other versions. */
 function addZootrope(modules: string): void {
-  const own = join(modules, 'zootrope');
-  const patterns = manifest.files.map((pattern) => (pattern === 'dist/site' ? 'dist/site/embed' : pattern));
-  for (const file of globSync(['package.json', ...patterns], { cwd: root, ignore: ['docs', '**/*.d.ts'] }))
-    fs.cpSync(join(root, file), join(own, file));
-  for (const name of Object.keys(manifest.dependencies)) {
-    fs.mkdirSync(dirname(join(own, 'node_modules', name)), { recursive: true });
-    fs.symlinkSync(join(root, 'node_modules', name), join(own, 'node_modules', name));
-  }
+  const installed = packedPackage(inject('extraCaCerts')).modules;
+  for (const name of fs.readdirSync(installed).filter((entry) => !entry.startsWith('.')))
+    linkTree(join(installed, name), join(modules, name === 'zootrope' ? '' : 'zootrope/node_modules', name));
   fs.mkdirSync(join(modules, '.bin'), { recursive: true });
-  const command = `#!/bin/sh\nexec node "${join(own, manifest.bin.zootrope)}" "$@"\n`;
-  fs.writeFileSync(join(modules, '.bin/zootrope'), command, { mode: 0o755 });
+  fs.symlinkSync(fs.readlinkSync(join(installed, '.bin/zootrope')), join(modules, '.bin/zootrope'));
 }

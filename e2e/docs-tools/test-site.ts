@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { chromium, type Browser, type BrowserContextOptions, type Locator, type Page } from 'playwright';
 import { globSync } from 'tinyglobby';
-import { afterAll, beforeAll, expect, inject, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, inject, onTestFinished, test, vi } from 'vitest';
 import { installIn } from '../install.js';
 import { findHeadlessChromium } from '../servers/find-browsers.ts';
 import { quietChromium } from '../servers/quiet-chromium.ts';
@@ -35,7 +35,7 @@ export interface SiteOptions {
   build: string;
   output: string;
   placements: readonly Placement[];
-  /** How many false claims CI tries, since each takes a build. */
+  /** How many false claims a sampled run tries, since each takes a build. */
   sample: number;
 }
 
@@ -62,6 +62,8 @@ const pageFailures = [
 
 /** Adds the shared tests to a file or a `describe`. @returns the site for further tests, ready once they run. */
 export function testSite({ folder, build, output, placements, sample }: SiteOptions): Site {
+  // A test builds the site up to five times, and the first hook also installs the tool.
+  vi.setConfig({ testTimeout: 600_000, hookTimeout: 900_000 });
   const found = findHeadlessChromium();
   let browser: Browser | undefined;
   let served: ServedPage | undefined;

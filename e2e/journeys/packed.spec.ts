@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import {
   cpSync,
   existsSync,
-  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -18,6 +17,8 @@ import { expect, test } from 'playwright/test';
 import type { JSONReport } from 'playwright/types/testReporter';
 import { globSync } from 'tinyglobby';
 import { build } from 'vite';
+import { linkTree } from '../built/link-tree.ts';
+import { packedPackage } from '../built/packed-package.ts';
 import { readPage } from '../manual/read-page.ts';
 import { outsidePlaywright, runPlaywright, useFreePorts } from '../playwright/playwright-project.ts';
 import { servePage } from '../servers/serve-page.ts';
@@ -27,25 +28,10 @@ import { unlessGone } from '../suite/processes.ts';
 const repository = join(import.meta.dirname, '../..');
 const element = 'zootrope/embed/zootrope-figure.js';
 
-// One worker runs all of these, so the package is packed once.
-test.describe.configure({ mode: 'default' });
-
-let packed = '';
-test.beforeAll(() => {
-  packed = mkdtempSync(join(tmpdir(), 'zootrope-tarball-'));
-  // Packs what is built. npm 10 runs `prepare` despite --ignore-scripts, unless it has no shell to run it in.
-  const pack = ['pack', '--ignore-scripts', '--script-shell', 'true', '--silent', '--pack-destination', packed];
-  execFileSync('npm', pack, { cwd: repository, stdio: ['ignore', 'ignore', 'inherit'] });
-});
-test.afterAll(() => rmSync(packed, { recursive: true }));
-
-/** A folder of somebody else's, into which the package has been installed as npm would publish it. */
+/** A folder of somebody else's, into which npm has installed the package. */
 function installed(): string {
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-packed-'));
-  const place = join(folder, 'node_modules', 'zootrope');
-  mkdirSync(place, { recursive: true });
-  const [tarball = ''] = readdirSync(packed);
-  execFileSync('tar', ['-xzf', join(packed, tarball), '-C', place, '--strip-components', '1']);
+  linkTree(packedPackage().modules, join(folder, 'node_modules'));
   return folder;
 }
 
@@ -92,10 +78,9 @@ if (Object.keys(globalThis).join() !== before) throw new Error('it left somethin
   rmSync(folder, { recursive: true });
 });
 
-test('the package brings the command line, the client, the site and its manual', async () => {
+test('the package brings the command line, the client, the site and its manual', { tag: '@ci' }, async () => {
   const folder = installed();
   const modules = join(folder, 'node_modules');
-  link(folder, 'valibot', 'xstate', 'acorn', 'acorn-loose', 'acorn-walk', 'quickjs-emscripten-core', '@jitl');
   const place = join(modules, 'zootrope');
   const { bin } = JSON.parse(readFileSync(join(place, 'package.json'), 'utf8')) as { bin: { zootrope: string } };
   const node = (...args: string[]) => execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
@@ -196,7 +181,7 @@ test('two charges from a page', async ({ page, zooService }) => {
 for (const type of ['module', 'commonjs'])
   test(`the Playwright fixtures work in a project of type ${type}`, ({ launchOptions }) => {
     const folder = installed();
-    link(folder, 'valibot', 'xstate', 'yaml', '@resvg', 'playwright');
+    link(folder, 'playwright');
     cpSync(join(repository, 'e2e/fixtures/playwright/own-ensemble'), folder, { recursive: true });
     const config = {
       use: { launchOptions },
@@ -258,13 +243,14 @@ for (const type of ['module', 'commonjs'])
   });
 
 test.describe('the manual’s Playwright project', () => {
+  // One worker runs all of these, so the project is installed once.
+  test.describe.configure({ mode: 'default' });
   let folder = '';
   test.beforeAll(async ({ launchOptions }) => {
-    const unpacked = installed();
+    const { tarball, modules } = packedPackage();
     folder = mkdtempSync(join(tmpdir(), 'zootrope-box-office-'));
-    cpSync(join(unpacked, 'node_modules/zootrope/docs/examples/playwright'), folder, { recursive: true });
-    rmSync(unpacked, { recursive: true });
-    const packages = [join(packed, readdirSync(packed)[0]!), `@playwright/test@${test.info().config.version}`];
+    cpSync(join(modules, 'zootrope/docs/examples/playwright'), folder, { recursive: true });
+    const packages = [tarball, `@playwright/test@${test.info().config.version}`];
     // Vite's `build`, in an earlier test, sets NODE_ENV to production.
     const options = ['--include=dev', '--no-audit', '--no-fund', '--prefer-offline'];
     execFileSync('npm', ['install', ...options, ...packages], { cwd: folder });
@@ -319,7 +305,7 @@ test.describe('the manual’s Playwright project', () => {
 
 test('the manual’s Vitest example passes', () => {
   const folder = installed();
-  link(folder, 'valibot', 'xstate', 'vitest');
+  link(folder, 'vitest');
   writeFileSync(join(folder, 'report.test.ts'), example('docs/test/node.md', 'report.test.ts'));
   const { status, stderr } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run'], {
     cwd: folder,
@@ -331,7 +317,7 @@ test('the manual’s Vitest example passes', () => {
 
 test('tryCalls runs unmodified libraries, with the same traces under node:test and Vitest', () => {
   const folder = installed();
-  link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', 'vitest');
+  link(folder, 'vitest');
   for (const name of ['@anthropic-ai', 'cockatiel', 'ky', 'openai', 'opossum', 'p-limit', 'p-retry', 'stripe'])
     symlinkSync(join(repository, 'e2e/node_modules', name), join(folder, 'node_modules', name));
   for (const name of ['cases.js', 'clients.js', 'texts.js'])
@@ -361,7 +347,7 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
 
 test('the service takes a page’s own requests, as its guide says', async ({ launchOptions }) => {
   const folder = installed();
-  link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', '@resvg', 'playwright');
+  link(folder, 'playwright');
   cpSync(join(repository, 'e2e/fixtures/playwright/page-requests'), folder, { recursive: true });
   const site = await servePage({ '/checkout': readFileSync(join(folder, 'checkout.html')) }, '');
   const config = { use: { launchOptions, baseURL: site.origin }, workers: 1, expect: { timeout: 60_000 } };
@@ -388,9 +374,6 @@ test('the service takes a page’s own requests, as its guide says', async ({ la
 for (const command of ['serve', 'site'])
   test(`killing npx ends \`zootrope ${command}\`, though a connection is open`, async () => {
     const folder = installed();
-    link(folder, 'valibot', 'xstate');
-    mkdirSync(join(folder, 'node_modules/.bin'));
-    symlinkSync('../zootrope/dist/core/node/cli.js', join(folder, 'node_modules/.bin/zootrope'));
     const npx = spawn('npx', ['--offline', 'zootrope', command, '--port', '0'], { cwd: folder, detached: true });
     try {
       const [, port] = /:(\d+)/.exec(String(await once(npx.stdout, 'data')))!;

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findHeadlessChromium } from '../../servers/find-browsers.ts';
 import { needs } from '../../suite/needs.ts';
-import { isSampled } from '../../suite/sampled.ts';
 import { designFile, testCache, testDevServer } from '../named-files.ts';
 import { expectSteppable, figureOf, testSite, type Placement } from '../test-site.ts';
 
@@ -35,7 +34,6 @@ describe('with Rspack', () => {
     expect(await page.evaluate('window.isSameDocument')).toBe(true);
   });
 
-  if (isSampled) return;
   test('a fence in a file that Docusaurus compiles without the plugin stops the build', async () => {
     const files = {
       'docs/readme.mdx': "import Readme from '@site/README.md';\n\n<Readme />\n",
@@ -49,7 +47,7 @@ describe('with Rspack', () => {
   testDevServer(site, 'docs', 'docusaurus start --no-open', devScript);
 });
 
-describe.skipIf(isSampled)('with webpack', () => {
+describe('with webpack', () => {
   const build = 'BUNDLER=webpack docusaurus build --no-minify';
   const site = testSite({ folder: import.meta.dirname, build, output: 'build', placements: [design], sample: 0 });
   testCache(site, { build, folder: 'docs', builtPage });

@@ -1,10 +1,12 @@
 /** The built package with the oldest and newest XState of its range. The kernel reads XState's internals. */
 
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gte, satisfies } from 'semver';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
+import { linkTree } from '../../../e2e/built/link-tree.ts';
+import { packedPackage } from '../../../e2e/built/packed-package.ts';
 import { followPage } from '../../../e2e/manual/examples.ts';
 import { readPage, root } from '../../../e2e/manual/read-page.ts';
 import { startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
@@ -38,19 +40,16 @@ test('these versions span the range, whose start the manual names', () => {
 describe.each(ends)('%s', (end) => {
   const project = mkdtempSync(join(tmpdir(), 'zootrope-'));
   afterAll(() => rmSync(project, { recursive: true }));
-  const link = (from: string, name: string) => {
-    mkdirSync(dirname(join(project, 'node_modules', name)), { recursive: true });
-    symlinkSync(join(root, from), join(project, 'node_modules', name));
-  };
-  // Copied, because linked code would find the repository's XState.
-  for (const path of ['package.json', 'dist/core', 'dist/lessons'])
-    cpSync(join(root, path), join(project, 'node_modules/zootrope', path), { recursive: true });
   const inspector = 'node_modules/@statelyai/inspect';
-  cpSync(join(root, inspector), join(project, inspector), { recursive: true });
-  const others = Object.keys(ours.dependencies).filter((name) => name !== 'xstate');
-  for (const name of [...others, '@types']) link(`node_modules/${name}`, name);
-  link('lessons', 'zootrope/lessons');
-  link(end, 'xstate');
+  beforeAll(() => {
+    const modules = join(project, 'node_modules');
+    linkTree(packedPackage(inject('extraCaCerts')).modules, modules);
+    rmSync(join(modules, 'xstate'), { recursive: true });
+    symlinkSync(join(root, end), join(modules, 'xstate'));
+    symlinkSync(join(root, 'node_modules/@types'), join(modules, '@types'));
+    // Copied, because linked code would find the repository's XState.
+    cpSync(join(root, inspector), join(project, inspector), { recursive: true });
+  });
   const zootrope = (...args: string[]) => nodeIn(project, 'node_modules/zootrope/dist/core/node/cli.js', ...args);
 
   test.for(guides)('the examples of the guide %s do what it says', needs(startableZooKeeper), async (guide) => {

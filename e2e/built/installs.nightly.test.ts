@@ -9,8 +9,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest';
 import { outsidePlaywright } from '../playwright/playwright-project.ts';
 import { lastingPorts } from '../servers/free-port.ts';
-import { isSampled, sampleOf } from '../suite/sampled.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import manifest from '../../package.json' with { type: 'json' };
+import { packedPackage } from './packed-package.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-installs-'));
@@ -39,8 +40,7 @@ function run(cwd: string, [command, ...args]: string[], variables: object = {}) 
 }
 
 beforeAll(async () => {
-  // npm 10 runs `prepare` despite --ignore-scripts, unless it has no shell to run it in.
-  await run(root, ['npm', 'pack', '--ignore-scripts', '--script-shell', 'true', '--pack-destination', folder]);
+  cpSync(packedPackage(inject('extraCaCerts')).tarball, join(folder, 'zootrope.tgz'));
   // Yarn has a default registry of its own.
   const registry = await run(root, ['npm', 'config', 'get', 'registry']);
   const yarnSettings = { npmRegistryServer: registry, globalFolder: join(folder, 'yarn-4'), enableTelemetry: false };
@@ -56,7 +56,7 @@ describe.each(sampleOf(Object.entries(installers), 2))('%s', (name, install) => 
   async function projectWith(xstate: string | undefined, resolutions?: object) {
     const project = mkdtempSync(join(folder, 'project-'));
     cpSync(join(root, 'e2e/fixtures/installs'), project, { recursive: true });
-    const dependencies = { zootrope: `file:../zootrope-${manifest.version}.tgz`, xstate };
+    const dependencies = { zootrope: 'file:../zootrope.tgz', xstate };
     writeFileSync(join(project, 'package.json'), JSON.stringify({ private: true, dependencies, resolutions }));
     await run(project, install);
     return project;
@@ -106,7 +106,7 @@ describe('a project with zooConfig passes, and asks no registry for anything', (
   async function projectWith(playwright: string, install: string[], settings: object = {}): Promise<string> {
     const project = mkdtempSync(join(folder, "ana's $HOME & co-"));
     cpSync(join(root, 'e2e/fixtures/playwright/installed'), project, { recursive: true });
-    const dependencies = { zootrope: `file:../zootrope-${manifest.version}.tgz`, '@playwright/test': playwright };
+    const dependencies = { zootrope: 'file:../zootrope.tgz', '@playwright/test': playwright };
     writeFileSync(join(project, 'package.json'), JSON.stringify({ private: true, dependencies, ...settings }));
     await run(project, install);
     return project;
@@ -131,16 +131,16 @@ describe('a project with zooConfig passes, and asks no registry for anything', (
     await expectToPass(project, [process.execPath, '-r', './.pnp.cjs', '--loader', './.pnp.loader.mjs', cli]);
   });
 
-  test.skipIf(isSampled)('under Yarn 4', async () => {
+  test('under Yarn 4', async () => {
     await expectToPass(await projectWith(current, installers['Yarn 4'], inArchive), [...yarn4, 'playwright']);
   });
 
-  test.skipIf(isSampled)('under pnpm', async () => {
+  test('under pnpm', async () => {
     await expectToPass(await projectWith(current, installers.pnpm), [...pnpm, 'exec', 'playwright']);
   });
 
   // Bun is too large for e2e/package.json, which every run installs.
-  test.skipIf(isSampled)('under Bun', async () => {
+  test('under Bun', async () => {
     const tools = mkdtempSync(join(folder, 'bun-'));
     await run(tools, [...npm, '--prefix', tools, 'bun@1.5.0']);
     const bun = join(tools, 'node_modules/.bin/bun');

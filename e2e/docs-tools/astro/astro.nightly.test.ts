@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findHeadlessChromium } from '../../servers/find-browsers.ts';
 import { needs } from '../../suite/needs.ts';
-import { isSampled } from '../../suite/sampled.ts';
 import { designFile, testCache, testDevServer } from '../named-files.ts';
 import { expectSteppable, figureOf, testSite, type Placement } from '../test-site.ts';
 
@@ -33,12 +32,11 @@ describe('Starlight with Sätteri', () => {
     expect(await page.evaluate('window.isSameDocument')).toBe(true);
   });
 
-  if (isSampled) return;
   testCache(site, { build, folder, builtPage: 'dist/files/index.html' });
   testDevServer(site, folder, 'astro dev --ignore-lock', '/files/');
 });
 
-describe.skipIf(isSampled)('Starlight with remark', () => {
+describe('Starlight with remark', () => {
   const build = 'astro build --config unified.config.mjs';
   const site = testSite({ folder: import.meta.dirname, build, output: 'dist', placements, sample: 0 });
   testCache(site, { build, folder, builtPage: 'dist/files/index.html' });
