@@ -21,10 +21,8 @@ export function answers(release: Release, tab: Tab, { product }: Project): Probe
     return tab.watch(async () => {
       const [answer] = await recalled.locator('b').allTextContents();
       if (answer !== undefined) {
-        const words = await recalled.innerText();
-        const asked = listedBeatsIn(storyText(product, lesson, 'earlier/question.md'), () => undefined);
-        const former = asked.find(({ heading }) => isWorded(/“(.*)” You said/.exec(words)![1]!, heading))!;
-        return { choice: choiceWorded(former, answer) };
+        const question = /“(.*)” You said/.exec(await recalled.innerText())![1]!;
+        return { choice: earlierChoiceWorded(product, lesson, question, answer) };
       }
       const [guess] = await guessed.locator('b').allTextContents();
       if (guess !== undefined) return { choice: choiceWorded(beat, guess) };
@@ -48,8 +46,15 @@ function spokenText(element: Element): string {
   return copy.textContent;
 }
 
+/** As `choiceWorded`, for a question that the lesson used to ask. */
+export function earlierChoiceWorded(product: string, lesson: string, question: string, shown: string): string {
+  const asked = listedBeatsIn(storyText(product, lesson, 'earlier/question.md'), () => undefined);
+  const former = asked.find(({ heading }) => isWorded(question, heading))!;
+  return choiceWorded(former, shown);
+}
+
 /** @returns the id of the choice that has these words. */
-function choiceWorded({ items }: BeatText, shown: string): string {
+export function choiceWorded({ items }: BeatText, shown: string): string {
   for (const { key } of items) {
     const { answer, id } = choiceIn(key);
     if (answer !== undefined && isWorded(shown, answer)) return id ?? idOfChoice(answer);

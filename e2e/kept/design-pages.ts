@@ -4,7 +4,7 @@ import type { Probe } from './probe.ts';
 import type { Observation, Release } from './release.ts';
 import type { Stored, Tab } from './tab.ts';
 
-interface DesignPage {
+export interface DesignPage {
   what: string;
   link: string;
   storage?: Stored;

@@ -53,13 +53,16 @@ async function look({ page, idle }: Tab): Promise<Observation> {
     beats: (JSON.parse(document.getElementById('story')?.textContent ?? '{}') as Partial<Story>).beats?.length ?? 0,
   }));
   const { opens, query } = addressOf(href);
+  return { opens, ...parametersOf(query), wrong, ...(beats > 1 && { beats }) };
+}
+
+export function parametersOf(query: URLSearchParams): Record<string, string> {
   const names = [...query.keys()].filter((name) => name !== 'v');
-  const parameters = Object.fromEntries(names.map((name) => [name, query.getAll(name).join(' ')]));
-  return { opens, ...parameters, wrong, ...(beats > 1 && { beats }) };
+  return Object.fromEntries(names.map((name) => [name, query.getAll(name).join(' ')]));
 }
 
 /** `#/two-holders` and `two-holders.html` open the same lesson. */
-function addressOf(href: string): { opens: string; query: URLSearchParams } {
+export function addressOf(href: string): { opens: string; query: URLSearchParams } {
   const { pathname, hash } = new URL(href);
   const [path = '', query] = hash.split('?');
   const opens = path.startsWith('#/') ? path.slice(2) : pathname.slice(1).replace('.html', '') + path;
@@ -67,7 +70,7 @@ function addressOf(href: string): { opens: string; query: URLSearchParams } {
 }
 
 /** A decision names a message by its place in the trace. @returns which message is in each of these places. */
-async function struckIn(project: Project, run: string, query: URLSearchParams): Promise<Record<string, string>> {
+export async function struckIn(project: Project, run: string, query: URLSearchParams): Promise<Record<string, string>> {
   const knobs = [...query].flatMap(([id, value]) => (notKnobs.includes(id) ? [] : ['--set', `${id}=${value}`]));
   const command = ['run', run, '--seed', query.get('seed')!, ...knobs, '--out', 'run.ndjson'];
   const struck: Record<string, string> = {};

@@ -9,7 +9,7 @@ import { shownIn } from './storage.ts';
 import { placeInView } from './stories.ts';
 import type { Stored, Tab } from './tab.ts';
 
-interface KeptPage {
+export interface KeptPage {
   what: string;
   link?: string;
   /** Instead of a link: markup on somebody else's page. */

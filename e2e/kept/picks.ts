@@ -22,13 +22,17 @@ async function follow({ page, open, idle, watch }: Tab, link: string, expected?:
     await idle();
     // A try that the lesson has stopped playing opens in Explore, which has a knob in place of the handle.
     const isInExplore = page.url().includes('explore.html');
-    const [run, search] = (isInExplore ? page.url() : (await explore.getAttribute('href'))!).split('#/')[1]!.split('?');
-    const query = new URLSearchParams(search);
-    const names = [...query.keys()].filter((name) => !notOfTheRun.includes(name));
-    const settings = Object.fromEntries(names.map((name) => [name, query.getAll(name).join(' ')]));
+    const { run, settings } = pickedRunIn(isInExplore ? page.url() : (await explore.getAttribute('href'))!);
     const positions = isInExplore ? Object.values(settings) : await handles.evaluateAll(positionsOf);
     return { run, ...settings, handles: setOf(positions) };
   }, expected);
+}
+
+export function pickedRunIn(linkToExplore: string): { run: string | undefined; settings: Record<string, string> } {
+  const [run, search] = linkToExplore.split('#/')[1]!.split('?');
+  const query = new URLSearchParams(search);
+  const names = [...query.keys()].filter((name) => !notOfTheRun.includes(name));
+  return { run, settings: Object.fromEntries(names.map((name) => [name, query.getAll(name).join(' ')])) };
 }
 
 /** Runs in the page. */

@@ -27,11 +27,14 @@ async function replay(
   return watch(async () => {
     const said = (await page.getByRole('alert').allTextContents()).join('');
     if (said) return { opens: false, said };
-    const query = new URLSearchParams((await explore.getAttribute('href'))!.split('?')[1]);
-    query.delete('v');
-    const run = { ...Object.fromEntries(query), do: query.getAll('do').join(' ') };
-    return { opens: true, run, controls: await controlsOn(figure) };
+    return { opens: true, run: playedRunIn((await explore.getAttribute('href'))!), controls: await controlsOn(figure) };
   }, expected);
+}
+
+export function playedRunIn(linkToExplore: string): Observation {
+  const query = new URLSearchParams(linkToExplore.split('?')[1]);
+  query.delete('v');
+  return { ...Object.fromEntries(query), do: query.getAll('do').join(' ') };
 }
 
 /** @returns for each control of a primer: a slider's position, `selected` for the current choice, or else `offered`. */

@@ -55,10 +55,7 @@ export function createProject(release: Release, product: string): Project {
     child.stdin.on('error', () => undefined).end(input);
     return { child, ended: endOf(child) };
   }
-  const command = (args: string | readonly string[]) => [
-    join(product, 'dist/core/node/cli.js'),
-    ...(typeof args === 'string' ? args.split(' ') : args),
-  ];
+  const command = (args: string | readonly string[]) => [join(product, 'dist/core/node/cli.js'), ...wordsOf(args)];
 
   return {
     product,
@@ -85,8 +82,15 @@ async function endOf(child: ChildProcess): Promise<Ended> {
   let stdout = '';
   child.stdout!.setEncoding('utf8').on('data', (chunk: string) => (stdout += chunk));
   const [stderr] = await Promise.all([text(child.stderr!), once(child, 'close')]);
-  const said = /^\w*Error.*$/m.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1)!;
-  return { exit: child.exitCode, stdout, stderr, said };
+  return { exit: child.exitCode, stdout, stderr, said: saidIn(stderr) };
+}
+
+export function wordsOf(args: string | readonly string[]): readonly string[] {
+  return typeof args === 'string' ? args.split(' ') : args;
+}
+
+export function saidIn(stderr: string): string {
+  return /^\w*Error.*$/m.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1)!;
 }
 
 /** @throws with what the command said if it printed no JSON. */

@@ -4,7 +4,7 @@ import { jsonOf, type Project } from './project.ts';
 import type { Observation, Release } from './release.ts';
 import type { Tab } from './tab.ts';
 
-interface StepLinks {
+export interface StepLinks {
   what: string;
   text: string;
   steps: number[];
@@ -17,16 +17,19 @@ interface PrintedRun {
 export function stepLinks(release: Release, tab: Tab, project: Project): Probe[] {
   const all = (release.json('step-links.json') ?? []) as StepLinks[];
   return all.flatMap(({ what, text, steps }) => {
-    const link = `write.html#${new URLSearchParams({ text }).toString()}`;
     const print = lazy(async () => jsonOf(await project.zootrope('run - --steps --json', text)) as PrintedRun);
     return steps.map((step): Probe => {
       async function observe(expected?: Observation): Promise<Observation> {
-        await tab.open(`${link}&step=${step}`);
+        await tab.open(linkToStep(text, step));
         return tab.watch(async () => ({ atMs: Math.round(await instantIn(tab, print)) }), expected);
       }
       return [`link to step ${step} of ${what}`, observe];
     });
   });
+}
+
+export function linkToStep(text: string, step: number): string {
+  return `write.html#${new URLSearchParams({ text }).toString()}&step=${step}`;
 }
 
 async function instantIn({ page }: Tab, print: () => Promise<PrintedRun>): Promise<number> {

@@ -3,7 +3,7 @@ import type { Probe } from './probe.ts';
 import type { Observation, Release } from './release.ts';
 import type { Stored, Tab } from './tab.ts';
 
-interface Storage {
+export interface Storage {
   kept: Stored;
   /** For each key, a link to a page that shows it. */
   shownOn: Record<string, string>;

@@ -27,18 +27,23 @@ export function stories(release: Release, tab: Tab, { product }: Project): Probe
   ];
 }
 
-/** Loads the page with the last link, then follows the others within it. The first slide's link opens the top of the page. */
+/** Loads the page with the last link, then follows the others within it. */
 async function followFigures(tab: Tab, product: string, lesson: string, ids: BeatId[]): Promise<Observation> {
   const found: Observation = {};
   await tab.open(`${lesson}.html#${ids.at(-1)}`);
   await tab.page.locator('#app figure.unit').first().waitFor({ state: 'attached' });
   for (const [at, id] of ids.toReversed().entries()) {
     if (at > 0) await tab.page.evaluate((hash) => void (location.hash = hash), `#${id}`);
-    const wanted = String(id) === '0' ? 'top' : figureOf(product, lesson, id)?.id;
+    const wanted = placeWanted(product, lesson, id);
     const { shown } = await tab.watch(() => tab.page.evaluate(placeInView), { shown: wanted });
     found[`#${id}`] = shown === wanted ? 'opens its beat' : `opens ${shown}`;
   }
   return found;
+}
+
+/** The first slide's link opens the top of the page. */
+export function placeWanted(product: string, lesson: string, id: BeatId): string | undefined {
+  return String(id) === '0' ? 'top' : figureOf(product, lesson, id)?.id;
 }
 
 /** Runs in the page. @returns the id of the first figure that begins in the window. A primer's ending is only its rule. */
@@ -69,11 +74,16 @@ async function showProgress(tab: Tab, product: string, stored: Stored): Promise<
       line.ariaLabel,
     ]),
   );
+  return judgeProgress(product, stored, (lesson) => labels.find(([id]) => id === lesson)?.[1] ?? 'nothing');
+}
+
+/** @param labelOf says how much of a lesson the reader has seen, as in `3 of 9 seen.` */
+export function judgeProgress(product: string, stored: Stored, labelOf: (lesson: string) => string): Observation {
   const found: Observation = {};
   for (const [key, id] of Object.entries(stored)) {
     const lesson = /^zootrope:seen:(.+)\/story$/.exec(key)?.[1];
     if (lesson === undefined) continue;
-    const label = labels.find(([id]) => id === lesson)?.[1] ?? 'nothing';
+    const label = labelOf(lesson);
     found[lesson] = isRightProgress(label, product, lesson, id) ? `seen up to #${id}` : `shows ${label}`;
   }
   return found;

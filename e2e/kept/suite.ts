@@ -1,45 +1,54 @@
-/** Makes a test of every entry in every `seen.json`. See e2e/README.md. */
+/** Makes a test of each entry of a `seen.json`. See e2e/README.md. */
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { breaksIn } from './compare.ts';
+import type { Entry, PartName } from './entries.ts';
 import { parts } from './parts.ts';
-import type { Observe } from './probe.ts';
+import type { Observe, Part } from './probe.ts';
 import { createProject, type Project } from './project.ts';
-import { changesOf, left, releases, seenBy, type Release } from './release.ts';
-
-type PartName = keyof typeof parts;
+import { changesOf, left, releases, type Release } from './release.ts';
+import { tierIn } from './tier-in.ts';
 
 const product = resolve(import.meta.dirname, '../..');
 /** Generous, because these tests may run at low priority. */
 const timeoutMs = 600_000;
 
-export function describeKept(...names: PartName[]): void {
-  for (const release of releases) for (const name of names) describePart(release, name);
+interface Opening {
+  /** By default, the probes that recorded the entries: a real command, or a real browser. */
+  probesFor?: (part: PartName) => Part;
+  /** The others are opened at night. By default, CI opens all. */
+  inCi?: readonly Entry[];
 }
 
-function describePart(release: Release, part: PartName): void {
-  const entries = Object.entries(seenBy(release)).filter(([, entry]) => entry.part === part);
-  if (entries.length === 0) return;
-  describe(`${release.name} ${part}`, () => {
-    let project: Project | undefined;
-    let probes: Map<string, Observe>;
-    beforeAll(async () => {
-      project = createProject(release, product);
-      probes = new Map(await parts[part](release, project));
-    }, timeoutMs);
-    afterAll(() => project?.close());
+export function describeKept(entries: readonly Entry[], opening: Opening = {}): void {
+  const { probesFor = (part: PartName): Part => parts[part], inCi = entries } = opening;
+  for (const release of releases)
+    for (const part of new Set(entries.map((entry) => entry.part))) {
+      const own = entries.filter((entry) => entry.release === release && entry.part === part);
+      if (own.length > 0) describe(`${release.name} ${part}`, () => testEntries(release, own, probesFor(part), inCi));
+    }
+}
 
-    for (const [name, { part: _part, ...then }] of entries)
-      test(name, { timeout: timeoutMs }, async () => {
-        const key = `${release.name} ${name}`;
-        const isLeft = key in left;
-        const changes = changesOf(key);
-        const now = await probes.get(name)?.(isLeft || changes.length > 0 ? undefined : then);
-        const breaks = breaksIn(then, now);
-        if (isLeft) return expect(breaks, 'this holds again: remove it from left.json').not.toEqual([]);
-        const said = typeof now?.['said'] === 'string' ? `${now['said']}\n` : '';
-        const advice = `${said}if this is intended, changed.json needs ${JSON.stringify(key)}: ${JSON.stringify(breaks)}\n`;
-        expect(breaks.toSorted(), advice).toEqual(changes.toSorted());
-      });
-  });
+function testEntries(release: Release, entries: readonly Entry[], probesOf: Part, inCi: readonly Entry[]): void {
+  let project: Project | undefined;
+  let probes: Map<string, Observe>;
+  beforeAll(async () => {
+    project = createProject(release, product);
+    probes = new Map(await probesOf(release, project));
+  }, timeoutMs);
+  afterAll(() => project?.close());
+
+  for (const entry of entries)
+    test(entry.name, { timeout: timeoutMs, ...tierIn(inCi, entry) }, async () => {
+      const { name, seen } = entry;
+      const key = `${release.name} ${name}`;
+      const isLeft = key in left;
+      const changes = changesOf(key);
+      const now = await probes.get(name)?.(isLeft || changes.length > 0 ? undefined : seen);
+      const breaks = breaksIn(seen, now);
+      if (isLeft) return expect(breaks, 'this holds again: remove it from left.json').not.toEqual([]);
+      const said = typeof now?.['said'] === 'string' ? `${now['said']}\n` : '';
+      const advice = `${said}if this is intended, changed.json needs ${JSON.stringify(key)}: ${JSON.stringify(breaks)}\n`;
+      expect(breaks.toSorted(), advice).toEqual(changes.toSorted());
+    });
 }

@@ -21,8 +21,12 @@ interface Manifest {
 
 /** Only the last release's surface is recorded, because only its programs must keep working. */
 export async function surface(_release: Release, project: Project): Promise<Probe[]> {
-  const [flags, statuses, lessons] = await Promise.all([flagsOf(project), statusesOf(project), lessonsOf(project)]);
-  const found = { ...flags, 'exit statuses': statuses, ...lessons, ...packageOf(project.product) };
+  const found = {
+    ...(await flagsOf(project)),
+    'exit statuses': await statusesOf(project),
+    ...(await lessonsOf(project)),
+    ...packageOf(project.product),
+  };
   return Object.entries(found).map(([name, observation]) => [name, () => observation]);
 }
 

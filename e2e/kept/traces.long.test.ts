@@ -12,6 +12,8 @@ import { mustReplay } from '../../core/trace/replay-rule.ts';
 import { readLessonTrace } from '../../web/pages/trace/read-lesson-trace.ts';
 import { readRecording } from '../../web/pages/trace/read-recording.ts';
 import { readTextTrace } from '../../web/pages/trace/read-text-trace.ts';
+import { sampleOf } from '../suite/sampled.ts';
+import { tierIn } from './tier-in.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-traces-'));
@@ -42,13 +44,17 @@ test('a release’s traces name this version only if the changelog has nothing s
   expect(outdated, 'raise the version in package.json and core/trace/record.ts').toEqual([]);
 });
 
-test.for(drawable.map((trace) => [trace.name, trace] as const))('%s is drawn', async ([, { text, header }]) => {
-  const file = join(folder, 'stored.ndjson');
-  writeFileSync(file, text);
-  expect(await callZootrope('figure', file)).toMatchObject({ exit: 0, stdout: expect.stringContaining('<svg') });
-  // The site opens a design's trace with the same code as the command line.
-  if (header.design) return;
-  const opened = await openOnSite(readTrace(text));
-  expect(opened.recorded.stage.steps).not.toEqual([]);
-  expect(opened.recorded.figure.lanes).not.toEqual([]);
-});
+const sample = sampleOf(drawable);
+
+for (const trace of drawable)
+  test(`${trace.name} is drawn`, tierIn(sample, trace), async () => {
+    const { text, header } = trace;
+    const file = join(folder, 'stored.ndjson');
+    writeFileSync(file, text);
+    expect(await callZootrope('figure', file)).toMatchObject({ exit: 0, stdout: expect.stringContaining('<svg') });
+    // The site opens a design's trace with the same code as the command line.
+    if (header.design) return;
+    const opened = await openOnSite(readTrace(text));
+    expect(opened.recorded.stage.steps).not.toEqual([]);
+    expect(opened.recorded.figure.lanes).not.toEqual([]);
+  });

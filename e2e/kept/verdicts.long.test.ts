@@ -5,7 +5,9 @@
  */
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { sampleOf } from '../suite/sampled.ts';
+import { inProcess } from './in-process.ts';
 import { createProject, jsonOf } from './project.ts';
 import { changesOf, releases, type Release } from './release.ts';
 
@@ -16,7 +18,7 @@ async function check(release: Release, verdicts: [fence: string, verdict: string
   onTestFinished(() => project.close());
   const page = verdicts.map(([fence, verdict]) => `\`\`\`zootrope\n${fence}\n\`\`\`\n\n${verdict}\n`);
   writeFileSync(project.path('verdicts.md'), page.join('\n'));
-  const ended = await project.zootrope('check verdicts.md --json');
+  const ended = await inProcess(project).zootrope('check verdicts.md --json');
   const { texts } = jsonOf(ended) as { texts: { expect: (boolean | null)[]; outdated?: number }[] };
   return {
     exit: ended.exit,
@@ -24,10 +26,26 @@ async function check(release: Release, verdicts: [fence: string, verdict: string
   };
 }
 
-test.each(recorded)('the verdicts that $name wrote under lessons still pass', { timeout: 600_000 }, async (release) => {
-  const { exit, failed } = await check(release, Object.entries(release.json('verdicts.json')));
-  const corrected = changesOf(`${release.name} verdicts.json`);
+async function expectToPass(release: Release, verdicts: [fence: string, verdict: string][]): Promise<void> {
+  const { exit, failed } = await check(release, verdicts);
+  const corrected = changesOf(`${release.name} verdicts.json`).filter((fence) =>
+    verdicts.some(([own]) => own === fence),
+  );
   expect([exit, failed.map(([fence]) => fence)]).toEqual([corrected.length > 0 ? 1 : 0, corrected]);
+}
+
+describe.each(recorded)('the verdicts that $name wrote under lessons still pass', (release) => {
+  const verdicts = Object.entries(release.json('verdicts.json') as Record<string, string>);
+  const sample = sampleOf(verdicts, 3);
+  const others = verdicts.filter((verdict) => !sample.includes(verdict));
+
+  test('a sample', { timeout: 600_000 }, () => expectToPass(release, sample));
+  if (others.length > 0) test('the others', { tags: 'nightly', timeout: 600_000 }, () => expectToPass(release, others));
+  test('every corrected one is among them', () => {
+    expect(verdicts.map(([fence]) => fence)).toEqual(
+      expect.arrayContaining(changesOf(`${release.name} verdicts.json`)),
+    );
+  });
 });
 
 test('a verdict in an earlier edition’s words fails under a run of which it is false', async () => {

@@ -18,6 +18,11 @@ export function placeIn(hash: string): TextPlace | undefined {
   return atMs === undefined ? undefined : { atMs: Number(atMs), seq: Number(seq ?? Infinity) };
 }
 
+/** @param steps the instants of a text's steps in release 79a3ab71. A link to a later step opens the last one. */
+export function instantOfStep(steps: readonly Instant[], step: number): Instant | undefined {
+  return steps[step - 1] ?? steps.at(-1);
+}
+
 export function textFragment(text: string, place?: TextPlace): string {
   const fragment = `#${new URLSearchParams({ text }).toString()}`;
   if (!place) return fragment;

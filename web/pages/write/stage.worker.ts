@@ -2,6 +2,7 @@
 import type { Instant } from '../../../core/pictures/stage/track.ts';
 import { textWithDecision } from '../../../core/authoring/language/offer-faults.ts';
 import type { Decision } from '../../../core/simulator/scenario/decision.ts';
+import { instantOfStep } from '../../address/text-link.ts';
 import { nextTask, onJob } from '../../worker.ts';
 import { type StagedText, stageText } from './staged-text.ts';
 
@@ -26,7 +27,7 @@ let last: ReturnType<typeof stageText>;
 onJob<StageRequest, StageReply>(async ({ text, decision, releasedStep }, reply) => {
   if (releasedStep !== undefined) {
     const steps = (await import('../../address/released-steps.min.js')).releasedSteps(text);
-    return reply({ instant: steps[releasedStep - 1] ?? steps.at(-1) });
+    return reply({ instant: instantOfStep(steps, releasedStep) });
   }
   if (!decision) {
     const job = ++latest;
