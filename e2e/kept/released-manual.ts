@@ -1,10 +1,11 @@
 /** The user manual of the last release, whose examples must work with today's build. See e2e/README.md. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { globSync } from 'tinyglobby';
-import { followReleasedPage, testOf } from '../manual/examples.ts';
+import { followReleasedPage, foldersOf, isFigure, testOf } from '../manual/examples.ts';
 import { checkFlags } from '../manual/lint-page.ts';
 import { type Block, type Page, readPage, root } from '../manual/read-page.ts';
 
@@ -48,6 +49,24 @@ export function examplesOf(page: Page): Example[] {
     const test = isCommandLine(block) ? 'flags' : testOf(page, block);
     return test ? { name, test, hasUpgradeStep: listed.includes(name) } : [];
   });
+}
+
+/** Whether today's manual has this page with the same examples, and with the same files for them. */
+export function isInTodaysManual(page: Page): boolean {
+  if (!existsSync(join(root, page.file)) || examplesOf(page).some(({ hasUpgradeStep }) => hasUpgradeStep)) return false;
+  const isUnchanged = (file: string): boolean =>
+    existsSync(join(root, file)) && readFileSync(join(root, file)).equals(readFileSync(join(page.folder, file)));
+  const copied = foldersOf(page).map((folder) => join(dirname(page.file), folder, '/'));
+  const used = globSync(['**', '!**/*.md'], { cwd: page.folder }).filter(
+    (file) => page.markdown.includes(basename(file)) || copied.some((folder) => join(file).startsWith(folder)),
+  );
+  // The verdicts and pictures that `check` has written are outside a figure's fence.
+  const compared = page.blocks.some(isFigure) ? [page.file, ...used] : used;
+  return compared.every(isUnchanged) && isDeepStrictEqual(codeIn(page), codeIn(readPage(page.file)));
+}
+
+function codeIn({ blocks, comments }: Page): unknown[] {
+  return [...comments, ...blocks.map(({ language, marks, code }) => ({ language, marks, code }))];
 }
 
 /** Such a block needs the reader's own files or servers, so it can't be run. */

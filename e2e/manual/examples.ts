@@ -89,7 +89,7 @@ export function testOf(page: Page, block: Block): 'run' | 'checked' | 'compiled'
   return !title && code.search(printedComment) >= 0 ? 'run' : 'compiled';
 }
 
-function isFigure({ language, marks }: Block): boolean {
+export function isFigure({ language, marks }: Block): boolean {
   return language === 'zootrope' || 'zootrope' in marks;
 }
 
@@ -107,11 +107,14 @@ function usesPorts({ blocks }: Page): boolean {
   return blocks.some(({ code }) => /(:|--control) ?418\d\b/.test(code));
 }
 
+/** @returns the folders whose files a reader of the page starts with, relative to the page. */
+export function foldersOf({ comments }: Page): string[] {
+  return comments.flatMap((comment) => /^files: (.+)$/.exec(comment)?.[1] ?? []);
+}
+
 function copyFolders({ page, project }: Reading): void {
-  for (const comment of page.comments) {
-    const folder = /^files: (.+)$/.exec(comment)?.[1];
-    if (folder) cpSync(join(page.folder, dirname(page.file), folder), project.folder, { recursive: true });
-  }
+  for (const folder of foldersOf(page))
+    cpSync(join(page.folder, dirname(page.file), folder), project.folder, { recursive: true });
 }
 
 function filesIn({ folder }: Project): string[] {

@@ -13,6 +13,6 @@ vi.setConfig({ maxConcurrency: 2 });
 const options = { ...needs(await findZooKeeper(), findChromium()), concurrent: true, timeout: 600_000 };
 const files = globSync('e2e/manual/fixtures/more-examples/*.md', { cwd: root }).sort();
 
-test.for(sampleOf(files, 4))('the examples of %s do what they say', options, async (file) => {
+test.for(sampleOf(files, 8))('the examples of %s do what they say', options, async (file) => {
   expect(await followPage(readPage(file), false)).toEqual([]);
 });

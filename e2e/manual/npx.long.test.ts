@@ -69,7 +69,7 @@ test.each([
 
 test(
   `"${guarded}" installs nothing, from a registry or from npm’s cache`,
-  { tags: 'long', timeout: 120_000 },
+  { tags: 'nightly', timeout: 120_000 },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'zootrope-npx-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
