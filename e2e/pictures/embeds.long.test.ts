@@ -30,7 +30,7 @@ test.each(sampleOf(lessons, 6).map(({ id }) => id))('embedded %s looks as pinned
   await expectPinnedHashes(`embeds/${id}`, everyView(id, resolveRun({ lesson: id })));
 });
 
-test('the gallery looks as pinned', async () => {
+test('the gallery looks as pinned', { tags: 'nightly' }, async () => {
   const fences = fencesIn(readFileSync(new URL('../../docs/gallery.md', import.meta.url), 'utf8'));
   const texts = fences.filter(({ isDesign }) => !isDesign);
   const series = texts.flatMap(({ text }, index): PictureSeries[] => {

@@ -1,35 +1,15 @@
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
 import { describeStage } from '../../core/pictures/stage/paint/describe.ts';
 import { pictureOf } from '../../core/pictures/stage/paint/picture.ts';
 import { instantAt } from '../../core/pictures/stage/track.ts';
-import { storyBeats } from '../../core/node/views/package-data.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { fallacyClip } from '../../lessons/extras/fallacies/clip.ts';
 import { figureSizes } from '../../lessons/extras/fallacies/sheet.ts';
 import { openDay } from '../../lessons/extras/gateway/day.ts';
 import { incidents, settingsAfter } from '../../lessons/extras/gateway/rules.ts';
 import { planShop, shopStage } from '../../lessons/extras/gateway/shop-stage.ts';
-import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
-import { playGoals } from '../../lessons/kit/source/open/show-me.ts';
-import { primers } from '../../lessons/primers.ts';
 import { expectPinnedHashes, type PictureSeries } from './pin.ts';
-import { shapesPicture, sizes, spread, stagePicture } from './stage-pictures.ts';
-import { stateNamesIn } from './state-names.ts';
-
-test.each(primers.map((primer) => [primer.id, primer] as const))('primer %s looks as pinned', async (id, primer) => {
-  const series = storyBeats(primer).map((beat): PictureSeries => {
-    const play = new BeatPlay(primer, beat);
-    playGoals(play);
-    // A beat without goals ends at once.
-    const pictures = spread(play.startMs, Math.max(play.nowMs, play.startMs + 8000)).flatMap((atMs) => {
-      play.seek(atMs);
-      return sizes.map((size) => stagePicture(play.stage, size, { atMs }));
-    });
-    expect.soft(stateNamesIn([pictures, play.strip.rows, play.progress])).toEqual([]);
-    return [`beat ${beat.id}`, pictures];
-  });
-  await expectPinnedHashes(`primers/${id}`, series);
-});
+import { shapesPicture, sizes, spread } from './stage-pictures.ts';
 
 test('the fallacies look as pinned', async () => {
   const series = fallacies.flatMap(({ id, levels, fixes }) =>
@@ -44,7 +24,7 @@ test('the fallacies look as pinned', async () => {
   await expectPinnedHashes('fallacies', series);
 });
 
-test('the game looks as pinned', async () => {
+test('the game looks as pinned', { tags: 'nightly' }, async () => {
   const day = openDay();
   const series = incidents.map(({ from, to }): PictureSeries => {
     const atMs = (1000 * (from + to)) / 2;

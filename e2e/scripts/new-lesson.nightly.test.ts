@@ -6,12 +6,12 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
-const scripts = ['e2e/run.js', 'e2e/scripts', 'e2e/suite/sampled.ts'];
+const scripts = ['run.js', 'scripts', 'lessons', 'pictures', 'servers', 'suite'].map((path) => `e2e/${path}`);
 
 test('in a copy of the repository, a new lesson with the guide’s edits passes its tests, and none of it is frozen', async () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-lesson-')));
   onTestFinished(() => rmSync(copy, { recursive: true }));
-  for (const path of ['core', 'lessons', 'docs', 'package.json', 'tsconfig.json', '.oxfmtrc.json', ...scripts])
+  for (const path of ['core', 'lessons', 'web', 'docs', 'package.json', 'tsconfig.json', '.oxfmtrc.json', ...scripts])
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
 
@@ -34,6 +34,6 @@ test('in a copy of the repository, a new lesson with the guide’s edits passes 
   );
   for (const file of ['lesson.ts', 'story.md']) expect(read(`lessons/split-brain/${file}`)).toContain(question);
   expect(read('lessons/split-brain/scores.txt')).toMatch(/^patient /m);
-  for (const file of ['fixtures/stored-names.json', 'tests/__snapshots__/hashes.long.test.ts.snap'])
-    expect(read(`lessons/kit/${file}`)).toBe(readFileSync(join(root, 'lessons/kit', file), 'utf8'));
+  for (const file of ['lessons/kit/fixtures/stored-names.json', 'e2e/lessons/__snapshots__/m-to-z.long.test.ts.snap'])
+    expect(read(file)).toBe(readFileSync(join(root, file), 'utf8'));
 });

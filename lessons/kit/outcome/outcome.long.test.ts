@@ -1,16 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { isEvidence } from '../../../core/analysis/facts/steps.ts';
 import type { FaultDecision } from '../../../core/simulator/scenario/decision.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
-import { lessons } from '../../index.ts';
 import { variantOf, type Model } from '../model.ts';
 import { choicesOf, draw, play } from '../run.ts';
 import { locks } from '../../extras/playground/retired/locks.ts';
 import { logs } from '../../extras/playground/logs.ts';
-import { allSets } from '../../extras/playground/sets.ts';
 import twoHolders from '../../two-holders/lesson.ts';
-import { isLesson } from '../lesson.ts';
 import { whatHappened } from './outcome.ts';
 
 type Fault = FaultDecision['fault'];
@@ -24,29 +19,6 @@ function ran(lesson: Model, variant: string, knobs: Knobs = {}, faults: readonly
 }
 
 const freeze = (process: string, fromMs: number): Fault => ({ type: 'pause', process, fromMs, toMs: fromMs + 20_000 });
-const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>
-  lesson.earlier ? [lesson, lesson.earlier] : [lesson],
-);
-
-test.each(sampleOf(editions, 10))('every variant of $id says what happened, also from the evidence alone', (lesson) => {
-  const story = isLesson(lesson) ? lesson.story : undefined;
-  for (const { id } of lesson.variants) {
-    const { trace, says, parts, isHarmed, facts, said, harms } = ran(lesson, id, story?.small);
-    expect(says).toMatch(/^[A-Z\d].*\.$/);
-    expect([says, ...said].join()).not.toMatch(/undefined|NaN|Infinity|\d\.\d\d/);
-    expect(new Set(facts.map((fact) => fact.id)).size).toBe(Math.max(1, facts.length));
-    if (story?.goal(trace).verdict === 'broken') expect([id, isHarmed]).toEqual([id, true]);
-    const evidence = { ...trace, records: trace.records.filter(isEvidence) };
-    const same = harms.map(({ kind, sinceMs, text }): unknown => expect.objectContaining({ kind, sinceMs, text }));
-    expect(whatHappened(lesson, evidence)).toEqual({
-      says,
-      parts,
-      isHarmed,
-      facts,
-      harms: expect.arrayContaining(same),
-    });
-  }
-});
 
 describe('two holders', () => {
   test('only the late write is harm', () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { lessons } from '../../index.ts';
 import { choose, findLesson } from '../choose.ts';
 import { gateProblems } from '../fixtures/gates.ts';
+import { viewedRun } from '../fixtures/viewed-run.ts';
 import type { Lesson } from '../lesson.ts';
 import { play } from '../run.ts';
 import { gradeOf } from '../story/fifty-runs.ts';
@@ -76,5 +77,6 @@ test('a run that can’t show its work is not green', () => {
 test('the gates find a missing number in a heading', () => {
   const { lesson, trace } = played('session/dead-and-listed');
   const story = { ...lesson.story, work: doneIf(() => false, 'it waits NaN s') };
-  expect(gateProblems({ ...lesson, story }, trace)).toContain('It waits NaN s.');
+  const changed = { ...lesson, story };
+  expect(gateProblems(changed, viewedRun(changed, trace))).toContain('It waits NaN s.');
 });

@@ -1,5 +1,5 @@
 /**
- * A proof names the runs that bear out a beat's cause or rule. Readers don't see it; `tests/proofs.long.test.ts` runs it.
+ * A proof names the runs that bear out a beat's cause or rule. Readers don't see it; the lesson's test runs it.
  *
  *     - proof: CLAUSE; CLAUSE
  *     - proof of the blamed line: harm in RUN; not harm in RUN
@@ -20,7 +20,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
-import { choicesOf, playForViews } from '../run.ts';
+import { type Choices, choicesOf, playForViews } from '../run.ts';
 import { type PickedRun, pickedRun } from '../source/finished/picked-run.ts';
 import { drawDanger, scoredRuns } from './fifty-runs.ts';
 import { knownName } from './problems.ts';
@@ -137,9 +137,14 @@ function knownVariant(name: string, { variants }: Lesson): string {
   return knownName('variant', name, ids);
 }
 
-export function playProofRun({ variant, knobs, seed, timing }: ProofRun, { lesson, script }: ProofScope): PickedRun {
+/** @param play for a caller that already has some of the lesson's runs. */
+export function playProofRun(
+  { variant, knobs, seed, timing }: ProofRun,
+  { lesson, script }: ProofScope,
+  play = (choices: Choices) => playForViews(lesson, choices),
+): PickedRun {
   const simulate = memoize((id: string, turned: Knobs, decisions: readonly Decision[] = []) =>
-    playForViews(lesson, { ...choicesOf(lesson, variantOf(lesson, id), turned, seed), decisions }),
+    play({ ...choicesOf(lesson, variantOf(lesson, id), turned, seed), decisions }),
   );
   const fault = timing && { ...script.fault!, timing };
   const plain = { ...script, variant, knobs, fault, options: [], values: undefined, switch: undefined };

@@ -11,7 +11,7 @@ import { readMeasured } from './locks-page.ts';
 import { pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';
 
-// searches.long.test.ts checks that these results are current.
+// searches.nightly.test.ts checks that these results are current.
 const simulated = resultOf(lockTrials);
 const { runs: measured } = readMeasured(`${import.meta.dirname}/../../..`);
 const tables = toHtml(tablesHtml(simulated, measured));

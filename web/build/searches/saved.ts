@@ -3,11 +3,11 @@ import results from './results.json' with { type: 'json' };
 
 /**
  * Hundreds of runs with a small result, such as a danger map. Together they would double the simulating in every install, so
- * their results are committed. `npm run searches` regenerates them, and CI repeats every search and compares.
+ * their results are committed. `npm run searches` regenerates them, and the nightly run repeats every search and compares.
  */
 export interface Search<T> {
   name: string;
-  /** Limitation: this is only what is cheap to compute. Other changes that affect the result show in CI. */
+  /** Limitation: this is only what is cheap to compute. Other changes that affect the result show in the nightly run. */
   inputs(): unknown;
   /** Returns JSON data, or a promise of it. */
   run(): T;

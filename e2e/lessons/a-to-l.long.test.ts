@@ -1,0 +1,3 @@
+import { describeLessons } from './describe-lessons.ts';
+
+describeLessons((id) => id < 'm');

@@ -1,0 +1,166 @@
+import { describe, expect, test } from 'vitest';
+import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/pictures/stage/stage.ts';
+import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
+import { linesAround } from '../../core/pictures/stage/paint/listings/code-excerpt.ts';
+import type { Decision } from '../../core/simulator/scenario/decision.ts';
+import { lessons } from '../index.ts';
+import { runOf } from './fixtures/means.ts';
+import { variantOf } from './model.ts';
+import { choicesOf, play } from './run.ts';
+import { stageFor } from './stage.ts';
+
+function stageNamed(name: string, decisions: Decision[] = []): Stage {
+  const [id, variant = 'as-written'] = name.split('/');
+  const lesson = lessons.find((candidate) => candidate.id === id)!;
+  const own = variantOf(lesson, variant);
+  return stageFor(
+    lesson,
+    play(lesson, { ...choicesOf(lesson, own, { ...lesson.story.small, ...own.knobs }), decisions }),
+  );
+}
+
+function card({ boxes }: Stage, id: string): CardBox {
+  return boxes.find((box): box is CardBox => box.id === id && box.kind === 'card')!;
+}
+
+function listingsOf({ boxes }: Pick<Stage, 'boxes'>): [string, StageListing][] {
+  return boxes.flatMap((box) => ('listing' in box && box.listing ? [[box.id, box.listing]] : []));
+}
+
+test.each([
+  ['lock-recipe', ['cleo: if prev := before(me): assumes I’m next']],
+  ['lock-recipe/corrected', []],
+  ['lock-recipe/holder', []],
+  ['two-holders', ['ana: await report.write(text); assumes I hold it']],
+  ['two-holders/long-session', []],
+  ['two-holders/corrected', []],
+  ['lost-watch', ['ana: await refresh(); only the first session']],
+  ['lost-watch/only-watches', ["ana: zk.exists('/price', refresh)); doesn’t read again"]],
+  // She uses an old price only while she is cut off.
+  ['lost-watch/also-reads', []],
+  ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
+  ['did-it-happen/once', []],
+  ['kazoo-retry', ['ana: try: return zk.get_children("/") no timeout']],
+  ['kazoo-retry/each', []],
+  ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
+  ['idempotency/lock', []],
+  ['idempotency/stored-failure', ['shop-1: } finally { await store.set(key); } stores a timeout, too']],
+  ['timing-not-load', ["callers: await rateLimit('300 a minute'); assumes a free slot"]],
+  ['timing-not-load/spread', []],
+  ['runs-twice', ['bo: await bill(c); assumes I’m first']],
+  ['runs-twice/corrected', []],
+  ['orphan-lock', ['bo: catch {} // it’s ephemeral assumes it’s gone']],
+  ['orphan-lock/corrected', []],
+  ['timing-not-load/local', ['callers: await semaphoreOfThisProcess(5); counts one process']],
+  ['retry-storm', ['app', 'framework'].map((id) => `${id}: for n in range(3): retries the retries`)],
+])('%s blames %j', (name, expected) => {
+  const blamed = listingsOf(stageNamed(name)).flatMap(([id, { lines, blame }]) =>
+    blame ? [`${id}: ${lines[blame.line]!.text.trim()} ${blame.note}`] : [],
+  );
+  expect(blamed).toEqual(expected);
+});
+
+test.each([
+  ['lock-recipe/corrected', ['while']],
+  ['dead-holder/work-timeout', ['try:', 'timeout=20', 'finally:']],
+  [
+    'two-holders/corrected',
+    [
+      'lock.token)',
+      '.catch(console.log); // refused',
+      'if (token < memory.highest)',
+      'return false;',
+      'memory.highest = token;',
+      'return true;',
+    ],
+  ],
+  ['lost-watch/corrected', ["zk.on('expired', refresh);"]],
+  ['lost-watch/also-reads', ["zk.on('expired', refresh);"]],
+  ['did-it-happen/pending', ['const key = order.id;', '{ key }', 'pending', 'if (!claim(key)) return result(key);']],
+  ['two-holders/long-session', ['40']],
+  ['did-it-happen/patient', ['10']],
+  ['idempotency/claim', ['if (!await store.claim(key, 5000)) return;', 'await store.set(key);']],
+  [
+    'partial-failure/corrected',
+    ['taken.pop(order, 0)', 'undone.add(order)', 'if order in undone: refuse()', 'taken[order] = 1  # who has it'],
+  ],
+])('%s changes %j', (name, expected) => {
+  const lines = listingsOf(stageNamed(name)).flatMap(([, listing]) => listing.lines);
+  const changes = lines.flatMap(({ text, changed }) => (changed ? [text.slice(...changed)] : []));
+  expect(new Set(changes)).toEqual(new Set(expected));
+});
+
+describe('a card', () => {
+  test('shows the two tens as stale from the second read on, and Ana’s as harm once she writes', () => {
+    const stage = stageNamed('lock-recipe');
+    const [ana, cleo] = [card(stage, 'ana').values[3]!, card(stage, 'cleo').values[3]!];
+    const [atMs, seq] = cleo[0]!;
+    expect(valueAt(ana, { atMs, seq: seq - 1 })).toEqual({ text: '10', tone: 'calls' });
+    for (const track of [ana, cleo])
+      expect(valueAt(track, { atMs, seq })).toEqual({ text: '10', tone: 'waits', isFalse: true });
+    expect(
+      valueAt(
+        ana,
+        stage.steps.find(({ isHarm }) => isHarm)!,
+      )?.tone,
+    ).toBe('harm');
+  });
+
+  test('has the same line for giving up as the waiter who does', () => {
+    const stage = stageNamed('lock-recipe');
+    expect(card(stage, 'cleo').listing.lines[2]!.text).toContain('# or quit');
+  });
+
+  test('numbers fencing tokens as the timeline does', () => {
+    const stage = stageNamed('two-holders/corrected');
+    expect(['ana', 'bo'].map((id) => card(stage, id).values[0]![0]![2]?.text)).toEqual(['token 1', 'token 2']);
+  });
+
+  test('skips the condition of an `if`, and returns to that of a `while`', () => {
+    const path = (name: string) => card(stageNamed(name), 'cleo').line.map(([, , line]) => line);
+    expect(path('lock-recipe')).toEqual([-1, 0, 1, 2, 3, 4, 5, -1]);
+    expect(path('lock-recipe/corrected')).toEqual([-1, 0, 1, 2, 1, 2, 1, 3, 4, 5, -1]);
+  });
+
+  test('stays on its line while it is frozen, without a timer', () => {
+    const { line, timer } = card(stageNamed('two-holders'), 'ana');
+    expect(valueAt(timer, instantAt(1000))).toMatchObject({ toMs: expect.closeTo(4800, -3) });
+    expect([valueAt(line, instantAt(3000)), valueAt(timer, instantAt(3000))]).toEqual([1, null]);
+    expect(valueAt(line, instantAt(21_000))).toBe(1);
+  });
+
+  test('forgets its line and its values when it is killed', () => {
+    const kill: Decision = { type: 'fault', fault: { type: 'kill', process: 'ana', fromMs: 10_000 } };
+    const { line, values } = card(stageNamed('lost-watch', [kill]), 'ana');
+    expect(valueAt(values[4]!, instantAt(9000))?.text).toBe('$10');
+    expect([valueAt(line, instantAt(30_000)), valueAt(values[4]!, instantAt(30_000))]).toEqual([-1, null]);
+  });
+});
+
+test('a caller that gives up still releases its permit', () => {
+  const { listing } = stageNamed('timing-not-load/local-three-tries').boxes.find((box) => box.kind === 'crowd')!;
+  expect(listing.lines.map(({ text }) => text).join(' ')).toMatch(
+    /semaphore.* try \{.* throw .*\} finally \{.*release/,
+  );
+});
+
+test('a crowd has as many green dots as the model has slots, and ends past its last line', () => {
+  const { places, listing } = stageNamed('timing-not-load').boxes.find((box): box is CrowdBox => box.kind === 'crowd')!;
+  const tones = places.map((track) => valueAt(track, instantAt(700))!.tone);
+  expect(tones.filter((tone) => tone === 'holds')).toHaveLength(5);
+  expect(new Set(places.map((track) => track.at(-1)![2].line))).toEqual(new Set([listing.lines.length]));
+});
+
+test('a breaker’s picture folds its trials, and says so if its open time grows', () => {
+  const drawn = (name: string) => linesAround(card(stageNamed(name), 'breaker').listing, 0).map(([, { text }]) => text);
+  expect(drawn('circuit-breaker')).toContain('# half-open: 5 lines folded');
+  expect(drawn('circuit-breaker/recovery')).toContain('# for up to 5 s, then longer');
+});
+
+test('a shop whose rival has died isn’t blamed for a race', () => {
+  const lesson = lessons.find(({ id }) => id === 'idempotency')!;
+  const { choices, min } = lesson.knobs['trouble']!;
+  const trouble = min + choices!.indexOf('server dies');
+  const stage = stageFor(lesson, runOf(lesson, 'lock', lesson.seed, { trouble, apartMs: 6000, chargeMs: 1000 }));
+  expect(card(stage, 'shop-2').listing.blame?.note).toBe('assumes I’m first');
+});
