@@ -2,4 +2,9 @@
 import { defineConfig } from 'playwright/test';
 import { chromiumProject, journeySettings } from './settings.ts';
 
-export default defineConfig({ ...journeySettings, grep: /@quick/, workers: 1, projects: [chromiumProject()] });
+export default defineConfig({
+  ...journeySettings,
+  testMatch: '*.quick.spec.ts',
+  workers: 1,
+  projects: [chromiumProject()],
+});

@@ -18,7 +18,7 @@ function figureOf(steps: object): string {
   return `<div data-zootrope="${packed}"><svg role="img"><text y="20">two</text></svg></div><script src="${stepperUrl}"></script>`;
 }
 
-test('steps are packed in the format that a released script reads', { tag: '@quick' }, () => {
+test('steps are packed in the format that a released script reads', () => {
   const stops = ['First.', 'Second.'].map((text, at) => ({ atMs: at * 1000, time: `${at} s`, text }));
   const draw = () => element('svg', { role: 'img' }, element('text', { y: 20 }, 'one'));
   const html = markupOf(steppable({ title: '', stops, initial: 1, draw }, true)[0]!);
@@ -26,7 +26,7 @@ test('steps are packed in the format that a released script reads', { tag: '@qui
   expect(JSON.parse(inflateSync(packed).toString())).toEqual(released);
 });
 
-test('released figures step by button and by key, each on its own', { tag: '@quick' }, async ({ page }) => {
+test('released figures step by button and by key, each on its own', async ({ page }) => {
   await page.setContent(figureOf(released).repeat(2));
   const figure = page.locator('[data-zootrope]').first();
   const back = figure.getByRole('button', { name: 'Back' });
@@ -50,7 +50,7 @@ test('released figures step by button and by key, each on its own', { tag: '@qui
   await expect(figure.getByRole('group', { name: 'Steps' })).toContainText('1 of 2');
 });
 
-test('a step has nothing but shapes, whoever wrote its attribute', { tag: '@quick' }, async ({ page }) => {
+test('a step has nothing but shapes, whoever wrote its attribute', async ({ page }) => {
   const nodes = ['one', ['a', { href: '#away' }, [0]], ['svg', { role: 'img', onclick: 'remove()' }, [1]]];
   await page.setContent(figureOf({ ...released, nodes }));
   await page.getByRole('button', { name: 'Back' }).click();
