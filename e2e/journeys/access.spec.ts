@@ -37,7 +37,7 @@ for (const { width, height, colorScheme } of sampleOf(looks, 1))
       'write',
       'locks',
     ])
-      test(`the page ${name}`, async ({ page }) => {
+      test(`the page ${name}`, { tag: ['index', 'course', 'write'].includes(name) ? '@ci' : [] }, async ({ page }) => {
         // Our faces may come too late to be used; what stands in for them here is wider than most.
         await page.route('**/*.woff2', (route) => route.abort());
         await page.goto(`${name}.html`);
@@ -53,17 +53,21 @@ for (const { width, height, colorScheme } of sampleOf(looks, 1))
       }
     });
 
-    test('a run to explore: the menu of a card, a fault with its handle, and a causal chain', async ({ page }) => {
-      await openRun(page, 'two-holders/as-written', 5000);
-      await page.getByRole('button', { name: /^Bo: add a fault/ }).press('Enter');
-      await expectUsable(page, 'the menu');
-      await page.getByRole('menuitem', { name: 'Freeze' }).click();
-      await expect(runs(page).getByRole('button')).toHaveCount(2);
-      await view(page, 'Timeline').click();
-      await page.getByRole('button', { name: 'Why?' }).click();
-      await expect(page.getByRole('slider', { name: 'How long it lasts for Bo' })).toBeVisible();
-      await expectUsable(page, 'frozen');
-    });
+    test(
+      'a run to explore: the menu of a card, a fault with its handle, and a causal chain',
+      { tag: '@ci' },
+      async ({ page }) => {
+        await openRun(page, 'two-holders/as-written', 5000);
+        await page.getByRole('button', { name: /^Bo: add a fault/ }).press('Enter');
+        await expectUsable(page, 'the menu');
+        await page.getByRole('menuitem', { name: 'Freeze' }).click();
+        await expect(runs(page).getByRole('button')).toHaveCount(2);
+        await view(page, 'Timeline').click();
+        await page.getByRole('button', { name: 'Why?' }).click();
+        await expect(page.getByRole('slider', { name: 'How long it lasts for Bo' })).toBeVisible();
+        await expectUsable(page, 'frozen');
+      },
+    );
 
     test('runs to explore, in every view', async ({ page }) => {
       for (const path of ['two-holders/as-written', 'timing-not-load', 'playground/elections']) {

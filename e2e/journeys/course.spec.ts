@@ -45,7 +45,7 @@ test('every plan and summary prints on one sheet, and a summary has each lessonâ
     }
 });
 
-test('somebody puts a course together, and somebody else follows its link', async ({ page }) => {
+test('somebody puts a course together, and somebody else follows its link', { tag: '@ci' }, async ({ page }) => {
   await page.goto('course.html');
   await page.getByRole('button', { name: 'Put your own together' }).click();
   await page.getByRole('textbox', { name: 'Name of the course' }).fill('On call');

@@ -82,7 +82,7 @@ test('code survives what another tab presses and types', async ({ page, context 
   await expect.poll(() => textOf(code(page))).toBe('// here');
 });
 
-test('a text survives an edited example, Undo and another tab', async ({ page, context }) => {
+test('a text survives an edited example, Undo and another tab', { tag: '@ci' }, async ({ page, context }) => {
   await openWritePage(page);
   await type(text(page), 'mia takes /mine', true);
   await button(page, 'A semaphore').click();
@@ -104,25 +104,29 @@ test('a text survives an edited example, Undo and another tab', async ({ page, c
   expect(await violations(page)).toEqual([]);
 });
 
-test('a scenario survives a paste over all of it, a cut and a blank one, until it is deleted', async ({ page }) => {
-  await openWritePage(page);
-  await setText(text(page), 'mia takes /first');
-  await setText(text(page), 'mia takes /second');
-  await setText(text(page), '');
-  await page.keyboard.type('mia takes /third');
-  await button(page, 'A blank scenario').click();
-  await expect(text(page)).toBeFocused();
-  await page.keyboard.type('mia takes /fourth');
-  await expect(page).toHaveURL(/fourth/);
-  await page.reload();
-  await expect(drafts(page).getByRole('option')).toHaveText([/drafts/, /third/, /second/, /first/]);
-  page.once('dialog', (dialog) => dialog.accept());
-  await button(page, 'Delete this draft').click();
-  await expect(verdict(page)).toContainText('Write who does what');
-  await expect(drafts(page).getByRole('option')).toHaveText([/drafts/, /third/, /second/, /first/]);
-});
+test(
+  'a scenario survives a paste over all of it, a cut and a blank one, until it is deleted',
+  { tag: '@ci' },
+  async ({ page }) => {
+    await openWritePage(page);
+    await setText(text(page), 'mia takes /first');
+    await setText(text(page), 'mia takes /second');
+    await setText(text(page), '');
+    await page.keyboard.type('mia takes /third');
+    await button(page, 'A blank scenario').click();
+    await expect(text(page)).toBeFocused();
+    await page.keyboard.type('mia takes /fourth');
+    await expect(page).toHaveURL(/fourth/);
+    await page.reload();
+    await expect(drafts(page).getByRole('option')).toHaveText([/drafts/, /third/, /second/, /first/]);
+    page.once('dialog', (dialog) => dialog.accept());
+    await button(page, 'Delete this draft').click();
+    await expect(verdict(page)).toContainText('Write who does what');
+    await expect(drafts(page).getByRole('option')).toHaveText([/drafts/, /third/, /second/, /first/]);
+  },
+);
 
-test('what is typed before the scripts have loaded is a draft', async ({ page }) => {
+test('what is typed before the scripts have loaded is a draft', { tag: '@ci' }, async ({ page }) => {
   let letThrough!: () => void;
   const held = new Promise<void>((resolve) => (letThrough = resolve));
   await page.route('**/*.js', (route) => held.then(() => route.continue()));
@@ -135,23 +139,27 @@ test('what is typed before the scripts have loaded is a draft', async ({ page })
   await expect(drafts(page)).toContainText('mia takes /early');
 });
 
-test('a design survives a paste over all of it and a blank one, until it is deleted', async ({ page }) => {
-  const saved = page.locator('optgroup option');
-  await page.goto('write-design.html');
-  await loadEditor(design(page));
-  await setText(design(page), '// My first');
-  await setText(design(page), '// My second');
-  await button(page, 'New design').click();
-  await expect.poll(() => textOf(design(page))).toBe('');
-  await page.keyboard.type('// My third');
-  await page.reload();
-  await expect(saved).toHaveText([/third/, /second/, /first/]);
-  page.once('dialog', (dialog) => dialog.accept());
-  await button(page, 'Delete this draft').click();
-  await expect(saved).toHaveText([/Your design/, /second/, /first/]);
-});
+test(
+  'a design survives a paste over all of it and a blank one, until it is deleted',
+  { tag: '@ci' },
+  async ({ page }) => {
+    const saved = page.locator('optgroup option');
+    await page.goto('write-design.html');
+    await loadEditor(design(page));
+    await setText(design(page), '// My first');
+    await setText(design(page), '// My second');
+    await button(page, 'New design').click();
+    await expect.poll(() => textOf(design(page))).toBe('');
+    await page.keyboard.type('// My third');
+    await page.reload();
+    await expect(saved).toHaveText([/third/, /second/, /first/]);
+    page.once('dialog', (dialog) => dialog.accept());
+    await button(page, 'Delete this draft').click();
+    await expect(saved).toHaveText([/Your design/, /second/, /first/]);
+  },
+);
 
-test('an exercise’s code survives a paste over all of it', async ({ page }) => {
+test('an exercise’s code survives a paste over all of it', { tag: '@ci' }, async ({ page }) => {
   await page.goto(exercise);
   await loadEditor(code(page));
   await setText(code(page), '// My first');
@@ -192,7 +200,7 @@ test('a design’s verdict goes when its code changes', async ({ page }) => {
   await expect(result.getByText('tries other timings')).toBeHidden();
 });
 
-test('what 0.8.0 stored becomes drafts', async ({ page }) => {
+test('what 0.8.0 stored becomes drafts', { tag: '@ci' }, async ({ page }) => {
   await page.goto('glossary.html');
   await page.evaluate(() => {
     localStorage.setItem('zootrope:written', 'mia takes /mine');
@@ -225,19 +233,23 @@ for (const address of [exercise, 'write.html', 'write-design.html'])
     await expectPromptOnClose(page);
   });
 
-test('where all storage is blocked, a reloaded scenario keeps its warning, and a link has none', async ({ page }) => {
-  await page.addInitScript(blockStorage);
-  await open(page, late);
-  await expect(verdict(page)).toContainText('True.');
-  await expect(page.getByRole('alert')).toHaveCount(0);
-  await write(page, '\n# mine');
-  await expect(page).toHaveURL(/mine/);
-  await reloadWhenAsked(page);
-  await expect(page.getByRole('alert')).toContainText('This browser can’t save your draft');
-  await expectPromptOnClose(page);
-});
+test(
+  'where all storage is blocked, a reloaded scenario keeps its warning, and a link has none',
+  { tag: '@ci' },
+  async ({ page }) => {
+    await page.addInitScript(blockStorage);
+    await open(page, late);
+    await expect(verdict(page)).toContainText('True.');
+    await expect(page.getByRole('alert')).toHaveCount(0);
+    await write(page, '\n# mine');
+    await expect(page).toHaveURL(/mine/);
+    await reloadWhenAsked(page);
+    await expect(page.getByRole('alert')).toContainText('This browser can’t save your draft');
+    await expectPromptOnClose(page);
+  },
+);
 
-test('a named run survives undo and Back, and goes only once its name is cleared', async ({ page }) => {
+test('a named run survives undo and Back, and goes only once its name is cleared', { tag: '@ci' }, async ({ page }) => {
   const undo = page.getByRole('button', { name: 'undo' });
   await page.goto(branch('kill:ana@3000'));
   await nameRun(page, 'Mine');
@@ -269,18 +281,22 @@ test('runs that two tabs name are both kept', async ({ page, context }) => {
   await expect(runs(other).getByRole('button')).toHaveText([/./, 'Here', 'There']);
 });
 
-test('a run that a full storage can’t save says so, and keeps its name after a reload', async ({ page }) => {
-  await page.addInitScript(fillStorage);
-  await page.goto(branch('kill:ana@3000'));
-  await nameRun(page, 'Here');
-  await expect(page.getByRole('alert')).toContainText('This browser can’t save this run');
-  await reloadWhenAsked(page);
-  await expect(runs(page)).toContainText('Here');
-  await expect(page.getByRole('alert')).toContainText('This browser can’t save this run');
-  await expectPromptOnClose(page);
-});
+test(
+  'a run that a full storage can’t save says so, and keeps its name after a reload',
+  { tag: '@ci' },
+  async ({ page }) => {
+    await page.addInitScript(fillStorage);
+    await page.goto(branch('kill:ana@3000'));
+    await nameRun(page, 'Here');
+    await expect(page.getByRole('alert')).toContainText('This browser can’t save this run');
+    await reloadWhenAsked(page);
+    await expect(runs(page)).toContainText('Here');
+    await expect(page.getByRole('alert')).toContainText('This browser can’t save this run');
+    await expectPromptOnClose(page);
+  },
+);
 
-test('files that are dropped while others are being read join them', async ({ page }) => {
+test('files that are dropped while others are being read join them', { tag: '@ci' }, async ({ page }) => {
   const example = join(import.meta.dirname, '../../docs/examples/incident/two-jobs');
   // The first files stay unread until their worker's script arrives.
   let letThrough;

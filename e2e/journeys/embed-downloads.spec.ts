@@ -15,7 +15,7 @@ for (const [kind, input] of [
   ['ending', 'two-holders-ending.js'],
   ['machine', 'chart-session.js'],
 ] as const)
-  test(`an embedded ${kind} loads its data, and no simulator`, async ({ page, baseURL }) => {
+  test(`an embedded ${kind} loads its data, and no simulator`, { tag: '@ci' }, async ({ page, baseURL }) => {
     const { files, bytes, isDrawn } = await downloadsOf(page, baseURL!, site, embedKinds[kind]);
     expect(isDrawn).toBe(true);
     expect(namedIn(files)).toEqual([input]);

@@ -32,20 +32,24 @@ const dark = ':root { color-scheme: dark; font-family: Inter, sans-serif; color:
 /** As reveal.js does. */
 const slides = `document.addEventListener('keydown', ({ key }) => (document.title += ' ' + key));`;
 
-test('the test in docs/embed/element.md passes, from a beat that only the lesson’s page shows', async ({ page }) => {
-  const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="14"></zootrope-figure>`);
-  const figure = page.locator('zootrope-figure[lesson="two-holders"]');
-  const next = figure.getByRole('button', { name: 'Next' });
-  await next.waitFor();
-  await figure.evaluate((element: HTMLElement) =>
-    element.addEventListener('zootrope-rest', ({ detail }) => (element.dataset['beat'] = String(detail.beat))),
-  );
-  await next.click();
-  await expect(figure).toHaveAttribute('data-beat', /^\d+$/);
-  site.close();
-});
+test(
+  'the test in docs/embed/element.md passes, from a beat that only the lesson’s page shows',
+  { tag: '@ci' },
+  async ({ page }) => {
+    const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="14"></zootrope-figure>`);
+    const figure = page.locator('zootrope-figure[lesson="two-holders"]');
+    const next = figure.getByRole('button', { name: 'Next' });
+    await next.waitFor();
+    await figure.evaluate((element: HTMLElement) =>
+      element.addEventListener('zootrope-rest', ({ detail }) => (element.dataset['beat'] = String(detail.beat))),
+    );
+    await next.click();
+    await expect(figure).toHaveAttribute('data-beat', /^\d+$/);
+    site.close();
+  },
+);
 
-test('a figure is driven and read by its roles, names and events', { tag: '@engines' }, async ({ page }) => {
+test('a figure is driven and read by its roles, names and events', { tag: ['@ci', '@engines'] }, async ({ page }) => {
   const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="3"></zootrope-figure>`);
   const figure = page.getByRole('figure', { name: 'Two holders' });
   await expect(figure.getByText('Both think they hold it.')).toBeVisible();
@@ -230,7 +234,7 @@ test('a figure can become another, and code is no link', async ({ page }) => {
   site.close();
 });
 
-test('a text in the element is a run, and a mistake in it is a sentence', async ({ page }) => {
+test('a text in the element is a run, and a mistake in it is a sentence', { tag: '@ci' }, async ({ page }) => {
   const text = `# Ours
     ana and bo take /report-lock, work 4.5 s, write the report
     2 s: pause ana for 20 s
@@ -269,21 +273,25 @@ test('the script can be imported where there are no elements', async () => {
   expect(Object.keys(globalThis).length).toBe(before);
 });
 
-test('a frame has a title, one figure, and tells how high it is', { tag: '@engines' }, async ({ page, baseURL }) => {
-  const run = '?embed#/two-holders/as-written?v=1&seed=7&at=16000';
-  const frame = `<iframe title="Two holders" src="${baseURL}${run}"></iframe>`;
-  const told = `<script>addEventListener('message', ({ data }) => {
+test(
+  'a frame has a title, one figure, and tells how high it is',
+  { tag: ['@ci', '@engines'] },
+  async ({ page, baseURL }) => {
+    const run = '?embed#/two-holders/as-written?v=1&seed=7&at=16000';
+    const frame = `<iframe title="Two holders" src="${baseURL}${run}"></iframe>`;
+    const told = `<script>addEventListener('message', ({ data }) => {
     if (data.type === 'zootrope:size') document.querySelector('iframe').height = data.height;
   })</script>`;
-  const site = await open(page, told + frame);
-  await expect(page.frameLocator('iframe').getByRole('figure', { name: 'Two holders' })).toBeVisible();
-  await expect.poll(() => page.locator('iframe').evaluate((element) => element.clientHeight)).toBeGreaterThan(420);
-  site.close();
-  await page.goto(run);
-  await expect(page).toHaveTitle('Two holders: The code as it is · Zootrope');
-  await expect(page.getByRole('figure')).toBeVisible();
-  expect(await violations(page)).toEqual([]);
-});
+    const site = await open(page, told + frame);
+    await expect(page.frameLocator('iframe').getByRole('figure', { name: 'Two holders' })).toBeVisible();
+    await expect.poll(() => page.locator('iframe').evaluate((element) => element.clientHeight)).toBeGreaterThan(420);
+    site.close();
+    await page.goto(run);
+    await expect(page).toHaveTitle('Two holders: The code as it is · Zootrope');
+    await expect(page.getByRole('figure')).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+  },
+);
 
 test('a misspelt knob is refused in a line that takes no more room than it needs', async ({ page }) => {
   const head = '<style>zootrope-figure { display: block; height: 440px }</style>';

@@ -98,7 +98,7 @@ test('a link tells apart two steps of the same time', async ({ page }) => {
   await expect(caption(page)).toHaveText(shown!);
 });
 
-test('a knob makes another run, and the back button brings the first one back', async ({ page }) => {
+test('a knob makes another run, and the back button brings the first one back', { tag: '@ci' }, async ({ page }) => {
   await openRun(page, asWritten, 22_100);
   await detail(page, 'Change').click();
   await turn(page, 'Ana is frozen for', '5');

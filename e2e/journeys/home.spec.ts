@@ -31,23 +31,27 @@ test('the system runs, one press makes two holders, and it can be paused', async
   await expect(page).toHaveURL(/two-holders\.html$/);
 });
 
-test('a press counts before any script is there, and with reduced motion it shows its result', async ({ page }) => {
-  const trouble = watchForTrouble(page);
-  const scripts = new EventEmitter();
-  const released = once(scripts, 'release');
-  await page.route('**/*.js', (route) => released.then(() => route.continue()));
-  await page.goto('', { waitUntil: 'commit' });
-  await expect(system(page)).toContainText('holder');
-  await button(page, 'Freeze the holder').click();
-  scripts.emit('release');
-  await expect(page.locator('#reply')).toContainText('Ana woke, and erased Bo’s line.');
-  await expect(system(page)).toContainText('erased');
-  expect(await isMoving(system(page))).toBe(false);
-  await button(page, 'Run it again').press('Enter');
-  await expect(page.locator('#reply')).toContainText('Ana and Bo take turns.');
-  await expect(system(page)).not.toContainText('erased');
-  expect(trouble).toEqual([]);
-});
+test(
+  'a press counts before any script is there, and with reduced motion it shows its result',
+  { tag: '@ci' },
+  async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    const scripts = new EventEmitter();
+    const released = once(scripts, 'release');
+    await page.route('**/*.js', (route) => released.then(() => route.continue()));
+    await page.goto('', { waitUntil: 'commit' });
+    await expect(system(page)).toContainText('holder');
+    await button(page, 'Freeze the holder').click();
+    scripts.emit('release');
+    await expect(page.locator('#reply')).toContainText('Ana woke, and erased Bo’s line.');
+    await expect(system(page)).toContainText('erased');
+    expect(await isMoving(system(page))).toBe(false);
+    await button(page, 'Run it again').press('Enter');
+    await expect(page.locator('#reply')).toContainText('Ana and Bo take turns.');
+    await expect(system(page)).not.toContainText('erased');
+    expect(trouble).toEqual([]);
+  },
+);
 
 test('the first screen has the symptoms, the start button and the figure', { tag: '@engines' }, async ({ page }) => {
   const symptoms = ['Our lock let two workers in', 'Retries made the outage worse'];

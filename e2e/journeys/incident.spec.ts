@@ -29,7 +29,7 @@ async function choose(page: Page, button: string, files: string | string[]): Pro
   await (await chooser).setFiles(files);
 }
 
-test('a folder says who lost the lock; the clients’ logs, who wrote too late', async ({ page }) => {
+test('a folder says who lost the lock; the clients’ logs, who wrote too late', { tag: '@ci' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('incident.html');
   await choose(page, 'Choose a folder', join(folder, 'version-2'));

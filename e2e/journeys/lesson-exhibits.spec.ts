@@ -92,19 +92,23 @@ test('the new case replies to a wrong line, keeps it, and shows the fix with the
   await expect(unit.locator('.reply')).toHaveCount(0);
 });
 
-test('on a phone, the exercise opens a link’s code, judges it, and keeps the reader’s draft', async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  const linked = 'await sleep(1);\nawait model.call();';
-  await page.goto(`timing-not-load.html#14&${new URLSearchParams({ code: linked })}`);
-  const unit = unitWith(page, '.exercise');
-  const editor = unit.getByRole('textbox');
-  await expect.poll(() => textOf(editor)).toBe(linked);
-  const typed = linked.replace('1', '2');
-  await editor.fill(typed);
-  await editor.press('Control+Enter');
-  await expect(unit.locator('div.result')).toContainText('Broken.');
-  await expect(unit.locator('.beat-stage')).toBeVisible();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-  await page.reload();
-  await expect.poll(() => textOf(editor)).toBe(typed);
-});
+test(
+  'on a phone, the exercise opens a link’s code, judges it, and keeps the reader’s draft',
+  { tag: '@ci' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    const linked = 'await sleep(1);\nawait model.call();';
+    await page.goto(`timing-not-load.html#14&${new URLSearchParams({ code: linked })}`);
+    const unit = unitWith(page, '.exercise');
+    const editor = unit.getByRole('textbox');
+    await expect.poll(() => textOf(editor)).toBe(linked);
+    const typed = linked.replace('1', '2');
+    await editor.fill(typed);
+    await editor.press('Control+Enter');
+    await expect(unit.locator('div.result')).toContainText('Broken.');
+    await expect(unit.locator('.beat-stage')).toBeVisible();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+    await page.reload();
+    await expect.poll(() => textOf(editor)).toBe(typed);
+  },
+);

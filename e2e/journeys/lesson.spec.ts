@@ -16,41 +16,45 @@ async function store(page: Page, values: Record<string, string>): Promise<void> 
   }, values);
 }
 
-test('the page unfolds when the reader has acted, moves nothing, and stays unfolded', async ({ page }) => {
-  const trouble = watchForTrouble(page);
-  const requests: string[] = [];
-  page.on('request', (request) => requests.push(request.url()));
-  await page.goto('lease.html');
-  await expect(page.locator('#app .incident')).toBeInViewport();
-  await expect(units(page)).toHaveCount(1);
-  await button(units(page), 'Skip').click();
-  await expect(units(page).first().locator('[data-player=ended]')).toBeInViewport();
-  await expect(button(units(page).first(), 'Go on')).toBeFocused();
+test(
+  'the page unfolds when the reader has acted, moves nothing, and stays unfolded',
+  { tag: '@ci' },
+  async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
+    await page.goto('lease.html');
+    await expect(page.locator('#app .incident')).toBeInViewport();
+    await expect(units(page)).toHaveCount(1);
+    await button(units(page), 'Skip').click();
+    await expect(units(page).first().locator('[data-player=ended]')).toBeInViewport();
+    await expect(button(units(page).first(), 'Go on')).toBeFocused();
 
-  const question = unit(page, 'guess');
-  await question.evaluate((element) => element.scrollIntoView());
-  await expect(question.locator('+ .prose')).toHaveCount(0);
-  const top = await topOf(question);
-  await button(question, 'Show me').press('Enter');
-  await expect(question.locator('+ .prose')).toBeAttached();
-  await expect(button(question, 'Go on')).toBeFocused();
-  expect(await topOf(question)).toBe(top);
+    const question = unit(page, 'guess');
+    await question.evaluate((element) => element.scrollIntoView());
+    await expect(question.locator('+ .prose')).toHaveCount(0);
+    const top = await topOf(question);
+    await button(question, 'Show me').press('Enter');
+    await expect(question.locator('+ .prose')).toBeAttached();
+    await expect(button(question, 'Go on')).toBeFocused();
+    expect(await topOf(question)).toBe(top);
 
-  await expect(page).toHaveURL(/#guess/);
-  await page.reload();
-  await expect(question).toHaveAttribute('data-done', 'true');
-  expect(await topOf(question)).toBe(top);
-  await page.goto('index.html');
-  await expect(card(page, 'lease').getByRole('img', { name: /^2 of \d+ seen/ })).toBeAttached();
-  await page.goto('lease.html');
-  await expect(units(page)).toHaveCount(3);
+    await expect(page).toHaveURL(/#guess/);
+    await page.reload();
+    await expect(question).toHaveAttribute('data-done', 'true');
+    expect(await topOf(question)).toBe(top);
+    await page.goto('index.html');
+    await expect(card(page, 'lease').getByRole('img', { name: /^2 of \d+ seen/ })).toBeAttached();
+    await page.goto('lease.html');
+    await expect(units(page)).toHaveCount(3);
 
-  await page.getByRole('navigation', { name: 'Chapters' }).getByRole('button').click();
-  await button(page, 'Fold it up and start over').click();
-  await expect(units(page)).toHaveCount(1);
-  expect(requests.filter((url) => url.includes('-stills'))).toEqual([]);
-  expect(trouble).toEqual([]);
-});
+    await page.getByRole('navigation', { name: 'Chapters' }).getByRole('button').click();
+    await button(page, 'Fold it up and start over').click();
+    await expect(units(page)).toHaveCount(1);
+    expect(requests.filter((url) => url.includes('-stills'))).toEqual([]);
+    expect(trouble).toEqual([]);
+  },
+);
 
 test('a course’s lesson is finished by keyboard, is accessible, and leads on', async ({ page }) => {
   await page.setViewportSize(phone);
@@ -145,21 +149,23 @@ test('a stored link to a try that the lesson has stopped playing opens its run i
   await expect(units(page).last()).toBeInViewport();
 });
 
-test('progress that the slides stored still counts, and the slide that was only opened is still asked', async ({
-  page,
-}) => {
-  await store(page, { 'seen:lease/story': '5', 'last-place': 'lease#5' });
-  await page.goto('index.html');
-  await expect(card(page, 'lease').getByRole('img', { name: /^3 of \d+ seen/ })).toBeAttached();
-  await page.locator('#continue').click();
-  await expect(unit(page, 'fixes')).toBeInViewport();
-  await expect(units(page).last()).toHaveAttribute('id', 'fixes');
-  await expect(units(page).last()).toHaveAttribute('data-done', 'false');
+test(
+  'progress that the slides stored still counts, and the slide that was only opened is still asked',
+  { tag: '@ci' },
+  async ({ page }) => {
+    await store(page, { 'seen:lease/story': '5', 'last-place': 'lease#5' });
+    await page.goto('index.html');
+    await expect(card(page, 'lease').getByRole('img', { name: /^3 of \d+ seen/ })).toBeAttached();
+    await page.locator('#continue').click();
+    await expect(unit(page, 'fixes')).toBeInViewport();
+    await expect(units(page).last()).toHaveAttribute('id', 'fixes');
+    await expect(units(page).last()).toHaveAttribute('data-done', 'false');
 
-  await store(page, { 'seen:lease/story': '18' });
-  await page.goto('index.html');
-  await expect(card(page, 'lease')).toHaveClass(/finished/);
-});
+    await store(page, { 'seen:lease/story': '18' });
+    await page.goto('index.html');
+    await expect(card(page, 'lease')).toHaveClass(/finished/);
+  },
+);
 
 test('a folded lesson is printed whole', async ({ page }) => {
   await page.goto('lease.html');

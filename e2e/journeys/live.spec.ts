@@ -20,67 +20,71 @@ const program = `
 const state = (page: Page) => page.getByRole('status').first();
 const button = (page: Page, name: string) => page.getByRole('button', { name });
 
-test('the live page follows a program, pauses, shows another lock, and saves a file that opens', async ({ page }) => {
-  const zoo = await startEnsemble();
-  const command = [process.execPath, '--input-type=module', '-e', program];
-  const watch = startWatch('--on', zoo.connectString, '--', ...command, zoo.connectString);
-  const take = (...paths: string[]) => watch.child.stdin.write(`${paths.join('\n')}\n`);
-  const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
-  try {
-    await page.goto(await watch.address());
-    await expect(page.getByRole('heading', { name: 'Nothing has been recorded yet' })).toBeVisible();
+test(
+  'the live page follows a program, pauses, shows another lock, and saves a file that opens',
+  { tag: '@ci' },
+  async ({ page }) => {
+    const zoo = await startEnsemble();
+    const command = [process.execPath, '--input-type=module', '-e', program];
+    const watch = startWatch('--on', zoo.connectString, '--', ...command, zoo.connectString);
+    const take = (...paths: string[]) => watch.child.stdin.write(`${paths.join('\n')}\n`);
+    const errors: string[] = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    try {
+      await page.goto(await watch.address());
+      await expect(page.getByRole('heading', { name: 'Nothing has been recorded yet' })).toBeVisible();
 
-    take('/busy', '/busy', '/busy');
-    await expect(steps(page).first()).toContainText('/busy');
-    await expect(steps(page).filter({ hasText: 'ana' }).first()).toBeAttached();
-    const seenMs = await nowMs(page);
-    await expect.poll(() => nowMs(page)).toBeGreaterThan(seenMs);
-    await expect(caption(page)).toHaveAttribute('aria-live', 'off');
+      take('/busy', '/busy', '/busy');
+      await expect(steps(page).first()).toContainText('/busy');
+      await expect(steps(page).filter({ hasText: 'ana' }).first()).toBeAttached();
+      const seenMs = await nowMs(page);
+      await expect.poll(() => nowMs(page)).toBeGreaterThan(seenMs);
+      await expect(caption(page)).toHaveAttribute('aria-live', 'off');
 
-    await page.keyboard.press('ArrowLeft');
-    await expect(state(page)).toContainText('Paused');
-    await expect(caption(page)).toHaveAttribute('aria-live', 'polite');
-    const paused = await steps(page).allTextContents();
-    take('/quiet');
-    await watch.printed('stdout', /released \/quiet/);
-    for (let poll = 0; poll < 2; poll++) await page.waitForResponse('**/watch/status');
-    expect(await steps(page).allTextContents()).toEqual(paused);
-    expect(await violations(page)).toEqual([]);
+      await page.keyboard.press('ArrowLeft');
+      await expect(state(page)).toContainText('Paused');
+      await expect(caption(page)).toHaveAttribute('aria-live', 'polite');
+      const paused = await steps(page).allTextContents();
+      take('/quiet');
+      await watch.printed('stdout', /released \/quiet/);
+      for (let poll = 0; poll < 2; poll++) await page.waitForResponse('**/watch/status');
+      expect(await steps(page).allTextContents()).toEqual(paused);
+      expect(await violations(page)).toEqual([]);
 
-    await page.keyboard.press('End');
-    await expect(state(page)).toContainText('Live');
-    const lock = page.getByRole('combobox', { name: 'Lock' });
-    await lock.selectOption('/quiet');
-    await expect(page).toHaveURL(/lock=%2Fquiet/);
-    await expect(steps(page).first()).toContainText('/quiet');
-    await page.goBack();
-    await expect(lock).toHaveValue('');
-    await expect(steps(page).first()).toContainText('/busy');
+      await page.keyboard.press('End');
+      await expect(state(page)).toContainText('Live');
+      const lock = page.getByRole('combobox', { name: 'Lock' });
+      await lock.selectOption('/quiet');
+      await expect(page).toHaveURL(/lock=%2Fquiet/);
+      await expect(steps(page).first()).toContainText('/quiet');
+      await page.goBack();
+      await expect(lock).toHaveValue('');
+      await expect(steps(page).first()).toContainText('/busy');
 
-    await detail(page, 'Processes').click();
-    await expect(page.getByRole('region', { name: 'Processes' })).toHaveText(/ana is process \d+/);
+      await detail(page, 'Processes').click();
+      await expect(page.getByRole('region', { name: 'Processes' })).toHaveText(/ana is process \d+/);
 
-    await button(page, 'Pause the picture').click();
-    watch.child.stdin.end();
-    await expect(state(page)).toContainText('End shows the rest');
-    await button(page, 'Go live').click();
-    await expect(state(page)).toHaveText(/^\s*The program has ended/);
-    expect((await watch.done).exit).toBe(0);
-    const downloading = page.waitForEvent('download');
-    await button(page, 'Save the recording').click();
-    const file = test.info().outputPath('recording.ndjson');
-    await (await downloading).saveAs(file);
+      await button(page, 'Pause the picture').click();
+      watch.child.stdin.end();
+      await expect(state(page)).toContainText('End shows the rest');
+      await button(page, 'Go live').click();
+      await expect(state(page)).toHaveText(/^\s*The program has ended/);
+      expect((await watch.done).exit).toBe(0);
+      const downloading = page.waitForEvent('download');
+      await button(page, 'Save the recording').click();
+      const file = test.info().outputPath('recording.ndjson');
+      await (await downloading).saveAs(file);
 
-    await page.goto('#/trace');
-    const chooser = page.waitForEvent('filechooser');
-    await button(page, 'Open a trace').click();
-    await (await chooser).setFiles(file);
-    await expect(state(page)).toContainText('Recorded in a running program');
-    await expect(steps(page).filter({ hasText: 'ana' }).first()).toBeAttached();
-    expect(errors).toEqual([]);
-  } finally {
-    watch.child.kill();
-    await zoo.close();
-  }
-});
+      await page.goto('#/trace');
+      const chooser = page.waitForEvent('filechooser');
+      await button(page, 'Open a trace').click();
+      await (await chooser).setFiles(file);
+      await expect(state(page)).toContainText('Recorded in a running program');
+      await expect(steps(page).filter({ hasText: 'ana' }).first()).toBeAttached();
+      expect(errors).toEqual([]);
+    } finally {
+      watch.child.kill();
+      await zoo.close();
+    }
+  },
+);

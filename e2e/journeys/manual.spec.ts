@@ -18,7 +18,7 @@ const built = (start = '') =>
       !/<script>location\.replace\(|<title>This page has moved/.test(read(file)),
   );
 
-test('an author sees a live figure and the lines to copy on one screen', async ({ page, baseURL }) => {
+test('an author sees a live figure and the lines to copy on one screen', { tag: '@ci' }, async ({ page, baseURL }) => {
   const trouble = watchForTrouble(page);
   await page.goto('manual-embed-element.html');
   await expect(page.getByText(`src="${baseURL}embed/zootrope-figure.js"`)).toBeInViewport({ ratio: 1 });
@@ -35,7 +35,7 @@ test('the first page has its pictures, and the manual’s parts', async ({ page 
   await expect(page.locator('#pageList .part')).toContainText(['Start', 'Commands', 'API', 'Project']);
 });
 
-test('no heading or anchor has the id of a control, or of another', () => {
+test('no heading or anchor has the id of a control, or of another', { tag: '@ci' }, () => {
   const repeated = built('manual').flatMap((file) => {
     const ids = read(file).match(/(?<=<(?:a|h\d|nav|button)\b[^>]* id=")[^"]+/g) ?? [];
     return ids.filter((id, at) => ids.indexOf(id) !== at).map((id) => `${file}#${id}`);
@@ -43,7 +43,7 @@ test('no heading or anchor has the id of a control, or of another', () => {
   expect(repeated).toEqual([]);
 });
 
-test('every picture in the manual is on the site', () => {
+test('every picture in the manual is on the site', { tag: '@ci' }, () => {
   const shown = built('manual').flatMap((file) => read(file).match(/(?<=<img src=")[^"]+/g) ?? []);
   expect(shown.filter((file) => !existsSync(join(site, file)))).toEqual([]);
 });
@@ -72,7 +72,7 @@ test('the beats and knobs of every lesson can be looked up', async ({ page }) =>
   await expect(page.getByRole('row', { name: 'silenceMs Ana is frozen for 20000' })).toBeVisible();
 });
 
-test('every link in the manual leads to a page, and to a heading that is there', () => {
+test('every link in the manual leads to a page, and to a heading that is there', { tag: '@ci' }, () => {
   expect(built('manual').length).toBeGreaterThan(10);
   const pages = built();
   const dead = built('manual').flatMap((file) =>

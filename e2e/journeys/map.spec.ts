@@ -7,7 +7,7 @@ const map = (page: Page, name: string) => page.getByRole('application', { name }
 /** What happens in the run at the chosen spot. */
 const said = (page: Page) => page.getByRole('region', { name: 'The run at this spot' }).getByRole('paragraph');
 
-test('from a lesson’s end to every freeze, to one of them, and back', async ({ page }) => {
+test('from a lesson’s end to every freeze, to one of them, and back', { tag: '@ci' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('two-holders.html#end');
   await page.getByRole('link', { name: 'See every freeze' }).click();

@@ -111,28 +111,29 @@ test('copies on one host keep their own caches, and leave the host’s alone', a
   expect(await page.evaluate(() => caches.has('zootrope-notes'))).toBe(true);
 });
 
-test('an open tab keeps its build through two deployments, while new pages get the newest', async ({
-  page,
-  context,
-}) => {
-  const oldTab = await context.newPage();
-  await deploy('/', 'one');
-  await visit(oldTab, '/');
-  for (const version of ['two', 'three']) {
-    await deploy('/', version);
-    await page.goto(origin);
-    await expectVersion(page, version);
-    await expect(page.locator('p')).toHaveText('Ready for offline use.');
-  }
-  await expectToKeep(page, '/', ['/assets/lazy-one.js', '/assets/lazy-three.js']);
-  const devTools = await context.newCDPSession(page);
-  await devTools.send('ServiceWorker.enable');
-  await devTools.send('ServiceWorker.stopAllWorkers');
-  await expectVersion(oldTab, 'one');
-  await oldTab.close();
-  await expectToKeep(page, '/', ['/assets/lazy-three.js']);
-  expect(requests.filter((path) => path.includes('unchanged'))).toHaveLength(1);
-});
+test(
+  'an open tab keeps its build through two deployments, while new pages get the newest',
+  { tag: '@ci' },
+  async ({ page, context }) => {
+    const oldTab = await context.newPage();
+    await deploy('/', 'one');
+    await visit(oldTab, '/');
+    for (const version of ['two', 'three']) {
+      await deploy('/', version);
+      await page.goto(origin);
+      await expectVersion(page, version);
+      await expect(page.locator('p')).toHaveText('Ready for offline use.');
+    }
+    await expectToKeep(page, '/', ['/assets/lazy-one.js', '/assets/lazy-three.js']);
+    const devTools = await context.newCDPSession(page);
+    await devTools.send('ServiceWorker.enable');
+    await devTools.send('ServiceWorker.stopAllWorkers');
+    await expectVersion(oldTab, 'one');
+    await oldTab.close();
+    await expectToKeep(page, '/', ['/assets/lazy-three.js']);
+    expect(requests.filter((path) => path.includes('unchanged'))).toHaveLength(1);
+  },
+);
 
 const failures: Record<string, RequestListener> = {
   'is silent': () => {},

@@ -11,7 +11,7 @@ import { watchForTrouble } from './page.ts';
 const retry = 'how-retries-work.html#retry';
 const control = (figure: Locator, id: string) => figure.locator(`[data-control=${id}]`);
 
-test('a reader meets a goal, finds the play again, and rewinds', { tag: '@engines' }, async ({ page }) => {
+test('a reader meets a goal, finds the play again, and rewinds', { tag: ['@ci', '@engines'] }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   const figure = await openFigure(page, retry);
   await expect(control(figure, 'send')).toHaveClass(/pointed/);

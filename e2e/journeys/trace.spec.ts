@@ -63,20 +63,26 @@ test('Explore opens a real run beside its simulation, and keeps it for a reload 
   expect(trouble).toEqual([]);
 });
 
-test('a text’s real run says where it differs from the simulation, and has statecharts', async ({ page }) => {
-  await page.goto('explore.html#/trace');
-  await choose(page, saved(unpacked('core/embedding/fence/fixtures/real-text.ndjson.gz')));
-  await expect(heading(page)).toContainText('Only by luck.');
-  await expect(page.getByText('The real run differs from the simulation')).toBeVisible();
-  const results = page.getByRole('region', { name: 'Results' });
-  await expect(results).toContainText('granted a session timeout of 4 s');
-  await expect(results.getByRole('row', { name: 'Late write' })).toContainText('not seen');
-  await button(page, /Step through it.*real ZooKeeper/).click();
-  await steps(page).filter({ hasText: 'session expires' }).click();
-  expect(await nowMs(page)).toBe(6660.938);
-  await button(page, 'Bo: show the state machine').click();
-  await expect(page.getByRole('group', { name: 'Statechart of the lock' })).toContainText('“waits for the lock”: Bo.');
-});
+test(
+  'a text’s real run says where it differs from the simulation, and has statecharts',
+  { tag: '@ci' },
+  async ({ page }) => {
+    await page.goto('explore.html#/trace');
+    await choose(page, saved(unpacked('core/embedding/fence/fixtures/real-text.ndjson.gz')));
+    await expect(heading(page)).toContainText('Only by luck.');
+    await expect(page.getByText('The real run differs from the simulation')).toBeVisible();
+    const results = page.getByRole('region', { name: 'Results' });
+    await expect(results).toContainText('granted a session timeout of 4 s');
+    await expect(results.getByRole('row', { name: 'Late write' })).toContainText('not seen');
+    await button(page, /Step through it.*real ZooKeeper/).click();
+    await steps(page).filter({ hasText: 'session expires' }).click();
+    expect(await nowMs(page)).toBe(6660.938);
+    await button(page, 'Bo: show the state machine').click();
+    await expect(page.getByRole('group', { name: 'Statechart of the lock' })).toContainText(
+      '“waits for the lock”: Bo.',
+    );
+  },
+);
 
 for (const address of ['index.html', 'write.html', 'incident.html', 'explore.html#/playground'])
   test(`a trace that is dropped on ${address} opens in the debugger`, async ({ page, context }) => {

@@ -10,42 +10,46 @@ const jobs = `onJob((job, reply) => {
   reply(2);
 });`;
 
-test('a worker’s errors are thrown, and aborting ends a busy worker', { tag: '@engines' }, async ({ page }) => {
-  const code = ts.transpile(readFileSync('web/worker.ts', 'utf8'), { target: ts.ScriptTarget.ESNext });
-  await page.goto('manual.html');
-  const results = await page.evaluate(
-    async ([library, script]) => {
-      const urlOf = (text: string) => URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
-      const { ask, createWorker } = (await import(urlOf(library))) as typeof import('../../web/worker.ts');
-      const worker = createWorker(() => new Worker(urlOf(library + script), { type: 'module' }));
-      const seen: unknown[][] = [];
-      for (const job of ['count', 'return', 'throw', () => {}, 'reply with a function', 'spin', 'count']) {
-        const [replies, controller] = [[] as unknown[], new AbortController()];
-        try {
-          for await (const reply of ask(worker, job, controller.signal)) {
-            replies.push(reply);
-            if (job === 'spin') setTimeout(() => controller.abort());
+test(
+  'a worker’s errors are thrown, and aborting ends a busy worker',
+  { tag: ['@ci', '@engines'] },
+  async ({ page }) => {
+    const code = ts.transpile(readFileSync('web/worker.ts', 'utf8'), { target: ts.ScriptTarget.ESNext });
+    await page.goto('manual.html');
+    const results = await page.evaluate(
+      async ([library, script]) => {
+        const urlOf = (text: string) => URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
+        const { ask, createWorker } = (await import(urlOf(library))) as typeof import('../../web/worker.ts');
+        const worker = createWorker(() => new Worker(urlOf(library + script), { type: 'module' }));
+        const seen: unknown[][] = [];
+        for (const job of ['count', 'return', 'throw', () => {}, 'reply with a function', 'spin', 'count']) {
+          const [replies, controller] = [[] as unknown[], new AbortController()];
+          try {
+            for await (const reply of ask(worker, job, controller.signal)) {
+              replies.push(reply);
+              if (job === 'spin') setTimeout(() => controller.abort());
+            }
+          } catch (error) {
+            replies.push(String(error));
           }
-        } catch (error) {
-          replies.push(String(error));
+          seen.push(replies);
         }
-        seen.push(replies);
-      }
-      return seen;
-    },
-    [code, jobs] as const,
-  );
-  expect(results).toEqual([
-    [1, 2],
-    [1, 3],
-    ['Error: no such lesson'],
-    [expect.stringMatching(/^DataCloneError/)],
-    [expect.stringMatching(/^Error: .*could not be cloned/)],
-    [1, expect.stringMatching(/^AbortError/)],
-    // A worker that still spun could not answer.
-    [1, 2],
-  ]);
-});
+        return seen;
+      },
+      [code, jobs] as const,
+    );
+    expect(results).toEqual([
+      [1, 2],
+      [1, 3],
+      ['Error: no such lesson'],
+      [expect.stringMatching(/^DataCloneError/)],
+      [expect.stringMatching(/^Error: .*could not be cloned/)],
+      [1, expect.stringMatching(/^AbortError/)],
+      // A worker that still spun could not answer.
+      [1, 2],
+    ]);
+  },
+);
 
 test('a page says when its worker fails to load, and recovers once it loads', async ({ page }) => {
   await page.route('**/*.worker-*.js', (route) => route.abort());

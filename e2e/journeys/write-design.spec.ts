@@ -31,24 +31,28 @@ async function typeAtEnd(page: Page, text: string): Promise<void> {
   await page.keyboard.type(text);
 }
 
-test('the first design passes, the search breaks it, and its lines reproduce that @engines', async ({ page }) => {
-  await page.goto('write-design.html');
-  await expect(verdict(page)).toContainText('It passes as written.');
-  const code = await textOf(field(page));
-  await field(page).press('ControlOrMeta+Enter');
-  await expect(figure(page)).toContainText('It breaks if');
-  await press(page, 'Show it as written');
-  await expect(figure(page)).not.toContainText('It breaks if');
-  await expect(verdict(page)).toHaveAttribute('data-mark', 'harm');
-  await press(page, 'Show it broken');
-  await press(page, 'Add to the code');
-  await expect(verdict(page)).toContainText('It fails as written.');
-  await page.keyboard.press('ControlOrMeta+z');
-  await expect.poll(() => textOf(field(page))).toBe(code);
-  await expect(verdict(page)).toContainText('It still breaks.');
-  await open(page, withNote('From a link'));
-  await expect(figure(page)).toContainText('From a link');
-});
+test(
+  'the first design passes, the search breaks it, and its lines reproduce that',
+  { tag: ['@ci', '@engines'] },
+  async ({ page }) => {
+    await page.goto('write-design.html');
+    await expect(verdict(page)).toContainText('It passes as written.');
+    const code = await textOf(field(page));
+    await field(page).press('ControlOrMeta+Enter');
+    await expect(figure(page)).toContainText('It breaks if');
+    await press(page, 'Show it as written');
+    await expect(figure(page)).not.toContainText('It breaks if');
+    await expect(verdict(page)).toHaveAttribute('data-mark', 'harm');
+    await press(page, 'Show it broken');
+    await press(page, 'Add to the code');
+    await expect(verdict(page)).toContainText('It fails as written.');
+    await page.keyboard.press('ControlOrMeta+z');
+    await expect.poll(() => textOf(field(page))).toBe(code);
+    await expect(verdict(page)).toContainText('It still breaks.');
+    await open(page, withNote('From a link'));
+    await expect(figure(page)).toContainText('From a link');
+  },
+);
 
 test('sentences load no QuickJS, and lead to designs, which are accessible', async ({ page }) => {
   const trouble = watchForTrouble(page);
@@ -129,27 +133,31 @@ test('a wrapped line keeps its indentation, and a click on it puts the caret the
   await expect.poll(() => textOf(field(page))).toBe(code.replace("'target'", "_'target'"));
 });
 
-test('a draft survives a reload, an example, a link, Back and another tab', async ({ page, context }) => {
-  await open(page, '// M');
-  await typeAtEnd(page, 'ine');
-  await page.reload();
-  await expect.poll(() => textOf(field(page))).toBe('// Mine');
-  await picker(page).selectOption({ index: 1 });
-  await expect.poll(() => textOf(field(page))).toMatch(/participant/);
-  await typeAtEnd(page, '//');
-  await page.goBack();
-  await expect.poll(() => textOf(field(page))).toBe('// Mine');
-  await typeAtEnd(page, ' ');
-  const other = await context.newPage();
-  await other.goto('write-design.html#design=1.eJw');
-  await expect(other.getByRole('alert')).toContainText('damaged');
-  await typeAtEnd(other, 'there');
-  await expect.poll(() => textOf(field(other))).toBe('// Mine there');
-  await typeAtEnd(page, 'here');
-  await open(page, '// Theirs');
-  await expect.poll(() => textOf(field(page))).toBe('// Theirs');
-  await expect(picker(page).locator('optgroup option')).toHaveText([/Mine here/, /Mine there/, /Draft/]);
-});
+test(
+  'a draft survives a reload, an example, a link, Back and another tab',
+  { tag: '@ci' },
+  async ({ page, context }) => {
+    await open(page, '// M');
+    await typeAtEnd(page, 'ine');
+    await page.reload();
+    await expect.poll(() => textOf(field(page))).toBe('// Mine');
+    await picker(page).selectOption({ index: 1 });
+    await expect.poll(() => textOf(field(page))).toMatch(/participant/);
+    await typeAtEnd(page, '//');
+    await page.goBack();
+    await expect.poll(() => textOf(field(page))).toBe('// Mine');
+    await typeAtEnd(page, ' ');
+    const other = await context.newPage();
+    await other.goto('write-design.html#design=1.eJw');
+    await expect(other.getByRole('alert')).toContainText('damaged');
+    await typeAtEnd(other, 'there');
+    await expect.poll(() => textOf(field(other))).toBe('// Mine there');
+    await typeAtEnd(page, 'here');
+    await open(page, '// Theirs');
+    await expect.poll(() => textOf(field(page))).toBe('// Theirs');
+    await expect(picker(page).locator('optgroup option')).toHaveText([/Mine here/, /Mine there/, /Draft/]);
+  },
+);
 
 test('Stop and an edit end a search, and a quiet one says what it tried', async ({ page }) => {
   await open(page, counter);

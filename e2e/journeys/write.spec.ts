@@ -114,7 +114,7 @@ test('a link opens its instant, and one with a step’s number gets the instant 
   }
 });
 
-test('nothing that was written is lost by pressing something', async ({ page }) => {
+test('nothing that was written is lost by pressing something', { tag: '@ci' }, async ({ page }) => {
   const pasted = 'slidingWindowSize: 10';
   await open(page, pasted);
   await expect(verdict(page)).toContainText('Was it like this?');
