@@ -10,6 +10,7 @@ import { sampleOf } from '../suite/sampled.ts';
 import { card, goToTheEnd, inEachUnit, openWhole, optionsIn, playFigure, untilAtRest } from './column-page.ts';
 import { illegibleText } from './labels.ts';
 import { useOurFonts, watchForTrouble } from './page.ts';
+import { storiesOn } from './stories-on-screens.ts';
 import { violations } from './violations.ts';
 
 const laptop = { width: 1280, height: 800 };
@@ -17,20 +18,19 @@ const screens = { phone: { width: 360, height: 740 }, laptop };
 
 test.use({ reducedMotion: 'reduce' });
 
-for (const [name, viewport] of sampleOf(Object.entries(screens), 1))
-  for (const { id } of [...sampleOf(lessons, 1), ...sampleOf(primers, 1)])
-    test(`on a ${name}, every figure of ${id} fits, is legible, and is accessible`, async ({ page }) => {
-      test.slow();
-      const trouble = watchForTrouble(page);
-      await page.setViewportSize(viewport);
-      await openWhole(page, id);
-      await useOurFonts(page);
-      expect.soft(await defectsInColumn(page, id)).toEqual([]);
-      // The labels are measured in the light theme, so axe takes the dark one on one of the screens.
-      if (viewport === laptop) await page.emulateMedia({ colorScheme: 'dark' });
-      expect(await violations(page)).toEqual([]);
-      expect(trouble).toEqual([]);
-    });
+for (const { id, name, viewport } of storiesOn(screens))
+  test(`on a ${name}, every figure of ${id} fits, is legible, and is accessible`, async ({ page }) => {
+    test.slow();
+    const trouble = watchForTrouble(page);
+    await page.setViewportSize(viewport);
+    await openWhole(page, id);
+    await useOurFonts(page);
+    expect.soft(await defectsInColumn(page, id)).toEqual([]);
+    // The labels are measured in the light theme, so axe takes the dark one on one of the screens.
+    if (viewport === laptop) await page.emulateMedia({ colorScheme: 'dark' });
+    expect(await violations(page)).toEqual([]);
+    expect(trouble).toEqual([]);
+  });
 
 for (const { id } of sampleOf([...primers, ...lessons], 1))
   test(`${id} is finished by keyboard`, async ({ page }) => {

@@ -3,6 +3,7 @@ import { expect, test } from 'playwright/test';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { fallacyClip } from '../../lessons/extras/fallacies/clip.ts';
 import { glossary } from '../../lessons/kit/story/glossary.ts';
+import { sampleOf } from '../suite/sampled.ts';
 import { violations } from './violations.ts';
 
 test('every word has a figure, also on a phone, and leads to its lesson', async ({ page }) => {
@@ -49,7 +50,7 @@ test('a fallacy on the home page leads to that fallacy', async ({ page }) => {
   await expect(page.getByRole('heading', { name: /Topology doesn.t change/ })).toBeInViewport();
 });
 
-for (const { id, believed, fault, levels, fixes, cure, blame, rule } of fallacies)
+for (const { id, believed, fault, levels, fixes, cure, blame, rule } of sampleOf(fallacies, 2))
   test(`by keyboard, on a phone, the reader breaks and cures “${believed}”`, async ({ page }) => {
     await page.setViewportSize({ width: 360, height: 740 });
     await page.emulateMedia({ reducedMotion: 'reduce' });

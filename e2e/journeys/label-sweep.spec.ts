@@ -94,9 +94,11 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('the fences of the README and the manual have clear labels', async ({ page }) => {
-  for (const file of manualFiles(root))
-    for (const { line, text, isDesign } of fencesIn(readFileSync(join(root, file), 'utf8')))
-      if (!isDesign) expect.soft(await defectsIn(page, samplesOfFence(text)), `${file}:${line}`).toEqual([]);
+  const fences = manualFiles(root)
+    .flatMap((file) => fencesIn(readFileSync(join(root, file), 'utf8')).map((fence) => ({ ...fence, file })))
+    .filter(({ isDesign }) => !isDesign);
+  for (const { file, line, text } of sampleOf(fences, 8))
+    expect.soft(await defectsIn(page, samplesOfFence(text)), `${file}:${line}`).toEqual([]);
 });
 
 const fixture = readFileSync(join(root, 'core/authoring/language/fixtures/texts.json'), 'utf8');

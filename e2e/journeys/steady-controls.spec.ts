@@ -1,10 +1,8 @@
 /** Plays every figure, and checks that no control moves when a result arrives. `-g ID` picks one story. */
 import { expect, type Locator, test } from 'playwright/test';
-import { lessons } from '../../lessons/index.ts';
-import { primers } from '../../lessons/primers.ts';
-import { sampleOf } from '../suite/sampled.ts';
 import { inEachUnit, openWhole, optionsIn, playFigure, untilAtRest } from './column-page.ts';
 import { useOurFonts } from './page.ts';
+import { storiesOn } from './stories-on-screens.ts';
 
 const screens = { laptop: { width: 1280, height: 800 }, phone: { width: 390, height: 740 } };
 
@@ -57,22 +55,20 @@ async function movesInFigure(figure: Locator): Promise<string[]> {
   return [...new Set(moves)];
 }
 
-for (const [name, viewport] of Object.entries(screens))
-  test.describe(`on a ${name}`, () => {
-    test.use({ viewport, reducedMotion: 'reduce' });
+test.use({ reducedMotion: 'reduce' });
 
-    for (const { id } of [...sampleOf(lessons, 1), ...sampleOf(primers, 1)])
-      test(`${id}: no control of a figure moves when a result arrives`, async ({ page }) => {
-        const moves: string[] = [];
-        await openWhole(page, id);
-        await useOurFonts(page);
-        await inEachUnit(page, async (figure, beat) => {
-          // The answer to a new case opens its code on purpose.
-          if ((await figure.locator('> .figure').count()) > 0)
-            moves.push(...(await movesInFigure(figure)).map((move) => `${id}#${beat}: ${move}`));
-        });
-        expect(moves).toEqual([]);
-      });
+for (const { id, name, viewport } of storiesOn(screens))
+  test(`on a ${name}, no control of a figure of ${id} moves when a result arrives`, async ({ page }) => {
+    const moves: string[] = [];
+    await page.setViewportSize(viewport);
+    await openWhole(page, id);
+    await useOurFonts(page);
+    await inEachUnit(page, async (figure, beat) => {
+      // The answer to a new case opens its code on purpose.
+      if ((await figure.locator('> .figure').count()) > 0)
+        moves.push(...(await movesInFigure(figure)).map((move) => `${id}#${beat}: ${move}`));
+    });
+    expect(moves).toEqual([]);
   });
 
 test('the check finds a control that a result pushes down, and passes one whose label changes', async ({ page }) => {
