@@ -1,4 +1,4 @@
-/** The user manual of the last release, whose examples must work with today's build. See e2e/README.md. */
+/** The user manual of the last release, whose examples must work with today's build. See e2e/COMPATIBILITY.md. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** Makes a test of each entry of a `seen.json`. See e2e/README.md. */
+/** Makes a test of each entry of a `seen.json`. See e2e/COMPATIBILITY.md. */
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { breaksIn } from './compare.ts';
