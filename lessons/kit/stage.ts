@@ -14,7 +14,8 @@ import { defaultKnobs } from './knobs.ts';
 import { isLesson, type Lesson } from './lesson.ts';
 import { baseline, type Model, variantOf } from './model.ts';
 import { whatHappened } from './outcome/outcome.ts';
-import { actorsIn, choicesOf, draw, scenarioOf } from './run.ts';
+import { actorsIn, choicesOf, scenarioOf } from './run.ts';
+import { drawOnce } from './story/draw-once.ts';
 import { settingText } from './story/setting-text.ts';
 import type { StoryRun } from './story/story.ts';
 
@@ -67,7 +68,7 @@ export function stagedRun(lesson: Model, trace: Trace, ghost?: StoryRun): Run {
   const actors = actorsIn(lesson, trace);
   const run = viewOf(trace, wordsOf(actors));
   // A figure leaves out what happens at its very end.
-  const figure = draw(lesson, trace, run.endMs + 1, run.words);
+  const figure = drawOnce(lesson, trace, run.endMs + 1);
   const whoIs = (id: string) => (isLesson(lesson) ? lesson.story.names[id] : undefined) ?? run.whoIs(id);
   const { harms, says } = whatHappened(lesson, trace);
   const language = isLesson(lesson) ? lesson.language : undefined;

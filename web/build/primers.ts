@@ -45,8 +45,15 @@ export function primerBefore(lesson: string): Pick<Primer, 'id' | 'title'> | und
   return primer && { id: primer.id, title: primer.title };
 }
 
-/** @returns a beat at the end of its “Show me”. */
+const shownPlays = new WeakMap<LiveBeat, BeatPlay>();
+
+/** @returns a beat at the end of its “Show me”. Its reply and its still share the play, so callers must not advance it. */
 export function shownPlay(primer: Primer, beat: LiveBeat): BeatPlay {
+  if (!shownPlays.has(beat)) shownPlays.set(beat, playShowMe(primer, beat));
+  return shownPlays.get(beat)!;
+}
+
+function playShowMe(primer: Primer, beat: LiveBeat): BeatPlay {
   const play = new BeatPlay(primer, beat);
   playGoals(play);
   return play;
@@ -121,7 +128,7 @@ export function chartSearch(play: BeatPlay): Search<ChartGraph> | undefined {
 
 function sampleMoves({ primer, beat, setup }: BeatPlay, randomPlays: number): MachineMove[] {
   const plays = Array.from({ length: randomPlays }, (_, seed) => {
-    const play = seed % 2 === 0 ? new BeatPlay(primer, beat) : shownPlay(primer, beat);
+    const play = seed % 2 === 0 ? new BeatPlay(primer, beat) : playShowMe(primer, beat);
     playAtRandom(play, 60_000, streams(seed)('reader'));
     return play;
   });

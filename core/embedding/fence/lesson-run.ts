@@ -5,8 +5,9 @@ import { missedDecisions } from '../../../lessons/kit/missed-decisions.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { whatHappened } from '../../../lessons/kit/outcome/outcome.ts';
 import { changesOf, runTitle } from '../../../lessons/kit/run-title.ts';
-import { type Choices, draw } from '../../../lessons/kit/run.ts';
+import type { Choices } from '../../../lessons/kit/run.ts';
 import { sequenceFor, stageFor } from '../../../lessons/kit/stage.ts';
+import { drawOnce } from '../../../lessons/kit/story/draw-once.ts';
 import type { Sequence } from '../../pictures/sequence/sequence.ts';
 import type { Stage } from '../../pictures/stage/stage.ts';
 import { formatList } from '../../text/sentence.ts';
@@ -35,7 +36,7 @@ export function lessonRun(
     gaps: () => (gaps ??= trace.header.world === 'sim' ? rename(missedDecisions(model, choices, trace)) : []),
     lesson: { model, choices },
     ...(isLesson(model) && storyFields(catalog, model, trace, rename)),
-    figure: rename(draw(model, trace)),
+    figure: rename(drawOnce(model, trace)),
     stage: () => (stage ??= rename(stageFor(model, trace))),
     sequence: () => (sequence ??= rename(sequenceFor(model, trace))),
   };

@@ -7,6 +7,7 @@
  *     {overstayMs in #attack: margin with termMs 5 s}     the same, under another figure's settings
  *     {harm of margin}                                    how many of that variant's fifty runs do harm; also `late` and `well`
  */
+import type { PickedRun } from '../source/finished/picked-run.ts';
 import { type BeatContext, runIn } from './beat-context.ts';
 import type { Located } from './column-text.ts';
 import { checkLinks } from './links.ts';
@@ -66,10 +67,19 @@ export function withQuotes(text: string, scope: ProseScope): string {
     if (variant) return String(scoreOf(variant, scope)[grade as keyof RemedyScore]);
     const [, names, id, named] = /^(.+?)(?: in (?:#([\w-]+)(?:: |$))?(.*))?$/.exec(written)!;
     const context = id ? scope.figure(id) : scope.quoted;
-    const { fill, trace } = named ? playProofRun(proofRunIn(named, context), context) : runIn(context);
+    const { fill, trace } = named ? namedRun(named, context) : runIn(context);
     checkNumbers(`{${names}}`, { ...context, trace });
     return fill(`{${rounded}${names}}`);
   });
+}
+
+/** Prose quotes the same few runs many times, and the story's simulator remembers those with the lesson's seed. */
+function namedRun(name: string, context: BeatContext): PickedRun {
+  const run = proofRunIn(name, context);
+  if (run.seed !== context.lesson.seed) return playProofRun(run, context);
+  return playProofRun(run, context, ({ variant, knobs, decisions }) =>
+    context.services.simulate(variant.id, knobs, decisions),
+  );
 }
 
 /** @throws {RangeError} if `scores.txt` lacks the variant. */
