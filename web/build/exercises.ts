@@ -45,7 +45,7 @@ export const takes = Object.values(${lazyImports(stages, (name) => name)});`;
   }
   return {
     ...targetsFor([...stages.entries()], ([at, name]) => ({
-      [name]: { kind: 'module', make: async () => dataModule((await outcomeAt(at)).take) },
+      [name]: { kind: 'module', group: 'QuickJS', make: async () => dataModule((await outcomeAt(at)).take) },
     })),
     [moduleOf(id)]: { kind: 'module', needs: stages, make },
   };

@@ -24,7 +24,7 @@ export interface Drawn {
 export function glossaryTargets(): Targets {
   const all = Object.entries<GlossaryExample>(examples);
   const steps = targetsFor(all, ([term, example]) => ({
-    [`glossary/${term}`]: { kind: 'step', lesson: example.lesson, make: () => drawnOf(example) },
+    [`glossary/${term}`]: { kind: 'step', group: example.lesson, make: () => drawnOf(example) },
   }));
   const make = (): string => {
     const drawn = all.map(([term, example]) => [term, drawnOf(example)]);

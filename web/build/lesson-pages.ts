@@ -46,7 +46,7 @@ export function lessonTargets(root: string): Targets {
     return {
       [stillsStep(source)]: {
         kind: 'step',
-        ...(isLesson(source) && { lesson: source.id }),
+        group: source.id,
         make: () => retoldBeats(source, told()),
       },
       [`${source.id}.html`]: { kind: 'page', needs, make: () => lessonPage(root, source, told()) },

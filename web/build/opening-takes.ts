@@ -22,7 +22,7 @@ export function openingTakeTargets(root: string): Targets {
     ...targetsFor(lessons, (lesson) => ({
       [moduleOf(lesson.id)]: {
         kind: 'module',
-        lesson: lesson.id,
+        group: lesson.id,
         needs: [storyStep(lesson)],
         make: () => `export const take = ${takeCode(root, lesson)};`,
       },

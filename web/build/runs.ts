@@ -11,7 +11,7 @@ import { endMs } from '../../lessons/extras/gateway/rules.ts';
 import { lessons } from '../../lessons/index.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';
 import { type Model, type Variant, variantOf } from '../../lessons/kit/model.ts';
-import { choicesOf, play, draw } from '../../lessons/kit/run.ts';
+import { choicesOf, draw, playForViews } from '../../lessons/kit/run.ts';
 import type { StorySimulator } from '../../lessons/kit/source/finished/picked-run.ts';
 import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
@@ -30,7 +30,7 @@ export function runOf(
   if (recent.lesson !== lesson.id) recent = { lesson: lesson.id, runs: new Map() };
   const choices = { ...choicesOf(lesson, variant, changed), decisions };
   const key = JSON.stringify([variant.id, choices.knobs, decisions]);
-  const trace = recent.runs.get(key) ?? play(lesson, choices);
+  const trace = recent.runs.get(key) ?? playForViews(lesson, choices);
   recent.runs.set(key, trace);
   return trace;
 }
@@ -55,7 +55,7 @@ export const posterStep = ({ id }: Model): string => `poster/${id}`;
 
 export const posterSteps: Targets = {
   ...targetsFor(lessons, (lesson) => ({
-    [posterStep(lesson)]: { kind: 'step', lesson: lesson.id, make: () => posterOf(lesson) },
+    [posterStep(lesson)]: { kind: 'step', group: lesson.id, make: () => posterOf(lesson) },
   })),
   'poster/gateway': { kind: 'step', make: idleDay },
 };

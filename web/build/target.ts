@@ -14,8 +14,11 @@ export interface Template {
 interface Recipe<T> {
   /** Targets to make first, in parallel. They only fill the cache: without them the result is the same, and slower. */
   needs?: readonly string[];
-  /** The lesson whose runs it simulates. Its targets go to one worker, which simulates each run once. */
-  lesson?: string;
+  /**
+   * The lesson whose runs it simulates, or else a library that is slow until it has warmed up. A worker keeps to one group, so
+   * that each run is simulated once, and each library warms up once.
+   */
+  group?: string;
   make(): T | Promise<T>;
 }
 
@@ -33,7 +36,7 @@ export type Target =
 export type Targets = Record<string, Target>;
 
 /** A target without its code, as Vite's plugins see it. */
-export interface Listing extends Pick<Target, 'kind' | 'lesson'> {
+export interface Listing extends Pick<Target, 'kind' | 'group'> {
   needs: readonly string[];
   template?: Template;
 }

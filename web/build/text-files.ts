@@ -13,7 +13,7 @@ import { type Targets, targetsFor } from './target.ts';
 export function textTargets(root: string): Targets {
   return {
     ...targetsFor(lessons, (lesson) => ({
-      [outlineStep(lesson)]: { kind: 'step', lesson: lesson.id, make: () => lessonText(root, lesson) },
+      [outlineStep(lesson)]: { kind: 'step', group: lesson.id, make: () => lessonText(root, lesson) },
       [`${lesson.id}.md`]: { kind: 'file', needs: [outlineStep(lesson)], make: () => lessonText(root, lesson) },
     })),
     ...targetsFor(primers, (primer) => ({

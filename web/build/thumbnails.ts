@@ -38,7 +38,7 @@ export function thumbnailTargets(root: string): Targets {
     ...targetsFor(lessons, (lesson) => ({
       [thumbnailFile(lesson.id)]: {
         kind: 'file',
-        lesson: lesson.id,
+        group: lesson.id,
         needs: [storyStep(lesson)],
         make: () => lessonThumbnail(lesson, makeStory(root, lesson)),
       },

@@ -71,9 +71,9 @@ export async function variants() {
 ${dataModule(text())}
 export const catalog = { lessons: [lesson], primers: [], primerModels: [], allSets: [], figureText: () => data };`;
   return {
-    [`embed/${id}-timeline.js`]: { kind: 'module', lesson: id, make: first },
-    [`embed/${id}-timelines.js`]: { kind: 'module', lesson: id, make: others },
-    [`embed/${id}-ending.js`]: { kind: 'module', lesson: id, make: () => endingCode(root, lesson) },
+    [`embed/${id}-timeline.js`]: { kind: 'module', group: id, make: first },
+    [`embed/${id}-timelines.js`]: { kind: 'module', group: id, make: others },
+    [`embed/${id}-ending.js`]: { kind: 'module', group: id, make: () => endingCode(root, lesson) },
     [`embed/${id}-catalog.js`]: moduleOf(own),
   };
 }

@@ -30,7 +30,7 @@ export function workshopTargets(root: string): Targets {
     const fixes = targetsFor(own, (lesson) => ({
       [`fix/${lesson.id}`]: {
         kind: 'step',
-        lesson: lesson.id,
+        group: lesson.id,
         needs: [storyStep(lesson)],
         make: () => fixOf(root, lesson),
       },

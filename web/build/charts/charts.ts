@@ -54,19 +54,26 @@ export function staticCharts(root: string): Promise<StaticChart[]> {
 export function chartTargets(root: string): Targets {
   const machines = allMachines();
   const loaders = lazyImports([...machines.keys()], (id) => `zootrope:statechart/${id}`);
+  const group = 'ELK';
   const chartFor = (id: string) => chartOf(machines.get(id)!.machine, elkIn(root));
   return {
     'zootrope:statecharts': { kind: 'module', make: () => `export const charts = ${loaders};` },
     ...targetsFor([...machines.keys()], (id) => ({
       [`zootrope:statechart/${id}`]: {
         kind: 'module',
+        group,
         make: async () => dataModule(await chartFor(id)),
       },
     })),
-    'statecharts.json.gz': { kind: 'file', make: async () => gzipSync(JSON.stringify(await staticCharts(root))) },
+    'statecharts.json.gz': {
+      kind: 'file',
+      group,
+      make: async () => gzipSync(JSON.stringify(await staticCharts(root))),
+    },
     ...targetsFor([...machines], ([id, { machine }]) => ({
       [`embed/chart-${id}.js`]: {
         kind: 'module',
+        group,
         async make() {
           const { whole: _, ...chart } = await staticChartOf(machine, elkIn(root));
           return dataModule({ ...chart, name: machineTitle(chart) });

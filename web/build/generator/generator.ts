@@ -40,7 +40,7 @@ export function createGenerator(
     await Promise.all(listing.needs.map((need) => make(need)));
     // The bundler waits for modules, and by now all pages may be in the queue.
     const isUrgent = listing.kind === 'module' && listing.needs.length > 0;
-    return (await started()).run({ type: 'make', name, lesson: listing.lesson }, isUrgent);
+    return (await started()).run({ type: 'make', name, group: listing.group }, isUrgent);
   }
 
   function make<T>(name: string): Promise<T> {

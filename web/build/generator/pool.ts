@@ -8,7 +8,7 @@ export interface WorkerSettings {
   cache: CacheSettings;
 }
 
-export type PoolRequest = { type: 'list' } | { type: 'make'; name: string; lesson?: string };
+export type PoolRequest = { type: 'list' } | { type: 'make'; name: string; group?: string };
 export type PoolReply = { value: unknown; error?: undefined } | { error: Error };
 
 export interface Pool {
@@ -20,15 +20,15 @@ export interface Pool {
 
 interface Job {
   request: PoolRequest;
-  lesson: string | undefined;
+  group: string | undefined;
   settle(reply: PoolReply): void;
 }
 
 interface Slot {
   worker: Worker;
   job?: Job;
-  /** The lesson that it ran last. It still has its traces. */
-  lesson?: string;
+  /** The group that it worked on last. If that is a lesson, it still has its traces. */
+  group?: string;
 }
 
 /** At least two, so that the dev server can answer a request during its background work. Each extra worker costs a warm-up. */
@@ -36,7 +36,7 @@ const size = Math.max(2, Math.min(4, availableParallelism()));
 /** Simulating allocates many short-lived objects. */
 const resourceLimits = { maxYoungGenerationSizeMb: 192 };
 
-/** Runs requests on worker threads in the order of their arrival, except that a worker finishes its lesson first. */
+/** Runs requests on worker threads in the order of their arrival, except that a worker finishes its group first. */
 export function startPool(file: string, workerData: WorkerSettings): Pool {
   const queue: Job[] = [];
   const slots: Slot[] = Array.from({ length: size }, () => ({
@@ -48,15 +48,15 @@ export function startPool(file: string, workerData: WorkerSettings): Pool {
     const at = slot.job ? -1 : queue.findIndex(fits);
     if (at < 0) return;
     const job = (slot.job = queue.splice(at, 1)[0]!);
-    slot.lesson = job.lesson ?? slot.lesson;
+    slot.group = job.group ?? slot.group;
     slot.worker.postMessage(job.request);
   }
 
   function dispatch(): void {
-    const isRunning = (lesson: string): boolean => slots.some(({ job }) => job?.lesson === lesson);
+    const isRunning = (group: string): boolean => slots.some(({ job }) => job?.group === group);
     for (const slot of slots)
-      take(slot, ({ lesson }) => lesson !== undefined && lesson === slot.lesson && !isRunning(lesson));
-    for (const slot of slots) take(slot, ({ lesson }) => lesson === undefined || !isRunning(lesson));
+      take(slot, ({ group }) => group !== undefined && group === slot.group && !isRunning(group));
+    for (const slot of slots) take(slot, ({ group }) => group === undefined || !isRunning(group));
   }
 
   function fail(error: Error): void {
@@ -76,7 +76,7 @@ export function startPool(file: string, workerData: WorkerSettings): Pool {
       new Promise((resolve, reject) => {
         if (failure) return reject(failure);
         const settle = (reply: PoolReply): void => (reply.error ? reject(reply.error) : resolve(reply.value));
-        const job = { request, lesson: request.type === 'make' ? request.lesson : undefined, settle };
+        const job = { request, group: request.type === 'make' ? request.group : undefined, settle };
         if (isUrgent) queue.unshift(job);
         else queue.push(job);
         dispatch();

@@ -11,8 +11,8 @@ useDiskCache(cache);
 const targets = siteTargets(root);
 
 function listingOf(target: Target): Listing {
-  const { kind, lesson, needs = [] } = target;
-  return { kind, lesson, needs, template: target.kind === 'page' ? target.template : undefined };
+  const { kind, group, needs = [] } = target;
+  return { kind, group, needs, template: target.kind === 'page' ? target.template : undefined };
 }
 
 async function handle(request: PoolRequest): Promise<unknown> {

@@ -54,7 +54,7 @@ function distinct(sources: readonly Source[]): Targets {
 
 function pageTarget(root: string, { file, name, markdown }: ManualPage): Source {
   const needs = markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(({ id }) => `embed/${id}.js`) : [];
-  return [file, `${name}.html`, { kind: 'page', needs, make: () => manualPage(root, name) }];
+  return [file, `${name}.html`, { kind: 'page', group: 'Shiki', needs, make: () => manualPage(root, name) }];
 }
 
 const listOfBeats = 'beats and knobs';
