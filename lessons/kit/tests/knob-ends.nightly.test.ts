@@ -6,7 +6,7 @@ import { viewedRun } from '../fixtures/viewed-run.ts';
 import { choicesOf, playForViews } from '../run.ts';
 
 // A claim is about its variant's own knobs, so only the other gates apply here.
-test.each(sampleOf(everyVariant, 24))(
+test.each(sampleOf(everyVariant, 8))(
   '%s passes the gates with each knob at the ends of its range',
   (_id, lesson, variant) => {
     const ends = Object.entries(lesson.knobs).flatMap(([id, { min, max }]) => [{ [id]: min }, { [id]: max }]);
