@@ -1,6 +1,9 @@
 /** Every journey, with the built site on a server. */
 import { defineConfig } from 'playwright/test';
 import { chromiumProject, firefoxProject, journeySettings } from './e2e/journeys/settings.ts';
+import { skipBabel } from './e2e/journeys/skip-babel.js';
+
+skipBabel();
 
 const port = process.env['E2E_PORT'] ?? '4319';
 

@@ -1,6 +1,7 @@
 /** A test's project follows from its file's name. e2e/README.md says when each project runs. */
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { nativeSources } from './e2e/native/native-sources.ts';
+import { engineFlags } from './web/build/engine-flags.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -25,7 +26,12 @@ const shared: Settings = {
 };
 
 /** Tests that mostly keep a processor busy. */
-const computing: Settings = { ...nativeSources, maxWorkers: '100%', sequence: { groupOrder: 0 } };
+const computing: Settings = {
+  ...nativeSources,
+  // Simulating allocates many short-lived objects.
+  execArgv: [...(nativeSources.execArgv ?? []), ...engineFlags, '--max-semi-space-size=64'],
+  sequence: { groupOrder: 0 },
+};
 
 /** Tests on real servers and the wall clock. They mostly wait, so there are more workers than processors, each with its own ZooKeeper. */
 const live: Settings = {
@@ -56,8 +62,9 @@ export default defineConfig(({ mode }) => {
   return {
     test: {
       reporters: ['default', './e2e/suite/skip-reporter.ts'],
+      maxWorkers: '100%',
       slowTestThreshold: 10_000,
-      tags: [{ name: 'long' }, { name: 'nightly', description: 'A slow test in a long file. CI leaves it out.' }],
+      tags: [{ name: 'nightly', description: 'A slow test in a long file. CI leaves it out.' }],
       projects: projects.map(([name, ending, settings], at) => ({
         extends: true,
         test: {

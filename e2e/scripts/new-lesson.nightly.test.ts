@@ -16,7 +16,7 @@ test('in a copy of the repository, a new lesson with the guide’s edits passes 
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
 
   // A sample of the lessons would leave out the new one.
-  const env = { ...process.env, ZOOTROPE_SUITE: undefined };
+  const env = { ...process.env, ZOOTROPE_SWEEPS: undefined };
   const run = (...command: string[]) =>
     promisify(execFile)(process.execPath, ['e2e/run.js', ...command], { cwd: copy, env });
   const read = (file: string) => readFileSync(join(copy, file), 'utf8');

@@ -1,7 +1,7 @@
 /** How much of each sweep runs. A test runner that is started by hand runs every case. */
 import { seed } from './seed.ts';
 
-export const isSampled = process.env['ZOOTROPE_SWEEPS'] === 'sample' || process.env['ZOOTROPE_SUITE'] === 'ci';
+export const isSampled = process.env['ZOOTROPE_SWEEPS'] === 'sample';
 
 /**
  * How many cases fast-check should generate. Give it no seed, so that it follows `ZOOTROPE_SEED`.
