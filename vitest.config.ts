@@ -1,4 +1,5 @@
 /** A test's project follows from its file's name. e2e/README.md says when each project runs. */
+import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { nativeSources } from './e2e/native/native-sources.ts';
 import { engineFlags } from './web/build/engine-flags.ts';
@@ -30,7 +31,7 @@ const computing: Settings = {
   ...nativeSources,
   // Simulating allocates many short-lived objects.
   execArgv: [...(nativeSources.execArgv ?? []), ...engineFlags, '--max-semi-space-size=64'],
-  sequence: { groupOrder: 0 },
+  sequence: { groupOrder: 2 },
 };
 
 /** Tests on real servers and the wall clock. They mostly wait, so there are more workers than processors, each with its own ZooKeeper. */
@@ -39,6 +40,7 @@ const live: Settings = {
   maxWorkers: process.env['ZK_CONNECT'] ? 1 : 4,
   // A concurrent test may start several JVMs. Too many at once make the sessions of other files expire.
   maxConcurrency: 4,
+  // They have to go first. After another group, Vitest can give two workers the same pool ID, and so the same ZooKeeper.
   sequence: { groupOrder: 1 },
 };
 
@@ -58,11 +60,12 @@ function withTools(settings: Settings): Settings {
 
 export default defineConfig(({ mode }) => {
   // `npm test` can't set the variable itself, since Windows has another syntax for that.
-  if (mode === 'sample') process.env['ZOOTROPE_SWEEPS'] ??= 'sample';
+  if (mode === 'quick') process.env['ZOOTROPE_SWEEPS'] ??= 'sample';
   return {
     test: {
       reporters: ['default', './e2e/suite/skip-reporter.ts'],
-      maxWorkers: '100%',
+      // One more than there are processors, since some tests wait for a socket or a child process. Those of `npm test` don't.
+      maxWorkers: availableParallelism() + (mode === 'quick' ? 0 : 1),
       slowTestThreshold: 10_000,
       tags: [{ name: 'nightly', description: 'A slow test in a long file. CI leaves it out.' }],
       projects: projects.map(([name, ending, settings], at) => ({
