@@ -6,7 +6,6 @@ import { replay } from '../../../core/kernel/replay.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
 import type { ProgramSource } from '../../../core/trace/record.ts';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { exercises } from '../../exercises.ts';
 import { wordsOf } from '../../../core/text/verdict.ts';
 import { judgeProgram } from './judge.ts';
@@ -29,7 +28,7 @@ describe.each(exercises)('$id', (exercise) => {
     expect(exercise.edits.map(({ holds = false }) => holds).sort()).toEqual([false, false, true]);
   });
 
-  test.each(sampleOf(own, 1))('$name: $expected', async (attempt) => {
+  test.each(own)('$name: $expected', async (attempt) => {
     const { verdict, run, program } = judgeProgram(await openNodeSandbox(), exercise, attempt);
     expect(verdict.failure ?? verdict.status, wordsOf(verdict)).toBe(attempt.expected);
     if (!run || run.trace.records.length > 5000) return;
