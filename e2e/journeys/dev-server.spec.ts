@@ -19,7 +19,8 @@ let page: Page;
 let trouble: string[];
 
 // One server and one page, so that the browser loads each module once.
-test.describe.configure({ mode: 'serial' });
+// The server compiles a page's modules on its first visit, which can take a busy machine longer than an assertion waits.
+test.describe.configure({ mode: 'serial', timeout: 600_000 });
 
 test.beforeAll(async ({ browser }) => {
   root = copyCheckout();
@@ -45,6 +46,7 @@ test('the home page leads to a lesson, which runs in a worker', { tag: '@ci' }, 
   await page.goto('');
   await page.getByRole('link', { name: 'Two holders' }).first().click();
   await expect(page).toHaveURL(/two-holders\.html/);
+  await page.locator('#app figure').first().waitFor({ state: 'attached' });
   const figure = await openFigure(page, 'two-holders.html#5');
   await playFigure(figure);
   await expect(verdictIn(figure)).toHaveAttribute('data-mark');
@@ -52,7 +54,7 @@ test('the home page leads to a lesson, which runs in a worker', { tag: '@ci' }, 
 
 test('Explore shows a recording beside the run', { tag: '@ci' }, async () => {
   await page.goto('explore.html#/two-holders/as-written?v=1&beside=recorded');
-  await expect(page.getByRole('heading', { name: /^On Apache ZooKeeper \d/ })).toBeVisible();
+  await page.getByRole('heading', { name: /^On Apache ZooKeeper \d/ }).waitFor();
 });
 
 // The search waits for every story to be made.
