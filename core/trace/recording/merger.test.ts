@@ -211,6 +211,21 @@ describe('a process', () => {
     expect(faultsIn(scene.trace())).toEqual([fault]);
   });
 
+  test.each([
+    [100, ['ana pause 2 s', 'ana kill to the end']],
+    [2000, ['ana gap all silent 4 s', 'ana exit to the end']],
+  ])('that was stopped, and is last seen running %i ms later without a line: %j', (laterMs, faults) => {
+    const { scene, ana } = holding();
+    ana.write({ kind: 'process', pid: 1, thread: 0, isPrompt: false });
+    ana.isRunning = false;
+    scene.wait(2000);
+    scene.tell((merger, atMs) => merger.alive(ana.recording, atMs, { isStopped: true, isBehind: false }));
+    scene.wait(laterMs);
+    scene.tell((merger, atMs) => merger.alive(ana.recording, atMs, { isStopped: false, isBehind: false }));
+    scene.tell((merger) => merger.gone(ana.recording));
+    expect(faultsIn(scene.trace())).toEqual(faults);
+  });
+
   test('that restarts keeps its name but not its beliefs, and a namesake beside it is numbered', () => {
     const { scene, ana } = holding();
     ana.end('kill');

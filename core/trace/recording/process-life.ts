@@ -36,7 +36,8 @@ export class ProcessLife {
   #interruptions: ProcessInterruption[] = [];
   #lastLineMs: number;
   #aliveMs: number;
-  #status: ProcessStatus = { isStopped: false, isBehind: false };
+  #seenStoppedMs = -Infinity;
+  #isBehind = false;
 
   constructor(number: number, fromMs: number) {
     this.number = number;
@@ -57,9 +58,10 @@ export class ProcessLife {
   }
 
   /** All the lines that were on disk at `atMs` must have been read. */
-  seenAlive(atMs: number, status: ProcessStatus): void {
+  seenAlive(atMs: number, { isStopped, isBehind }: ProcessStatus): void {
     this.#aliveMs = atMs;
-    this.#status = status;
+    if (isStopped) this.#seenStoppedMs = atMs;
+    this.#isBehind = isBehind;
   }
 
   /** It has gone without a last line. Its death is put at its last sign of life, so it is never drawn alive for too long. */
@@ -83,10 +85,11 @@ export class ProcessLife {
 
   /** Silence proves a freeze only if a slow disk or the end of a worker thread can't explain it. */
   #silence(): ProcessInterruption | undefined {
-    const { isStopped, isBehind } = this.#status;
     const lasting = { fromMs: this.#lastLineMs, toMs: Infinity };
-    if (isBehind) return { why: 'dropped', ...lasting };
+    if (this.#isBehind) return { why: 'dropped', ...lasting };
     if (this.#aliveMs - this.#lastLineMs <= frozenMs) return undefined;
+    // A stopped process runs for a moment before it writes again, and also before it dies of a signal.
+    const isStopped = this.#aliveMs - this.#seenStoppedMs <= frozenMs;
     return { why: isStopped || (this.isPrompt && this.thread === 0) ? 'frozen' : 'silent', ...lasting };
   }
 
