@@ -39,3 +39,16 @@ test('the Python of every new case compiles, before and after its fix', needs(fi
   const input = JSON.stringify(programsIn('.py'));
   expect(spawnSync('python3', ['-c', script], { input, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
 });
+
+test('of several right lines, the one that the author lists first comes first', () => {
+  const [beat] = beatsIn(
+    '::: new case: Which line?\n```js a.js\nread();\nwrite();\n```\n- line 2 ✓: Best.\n- line 1 ✓: Also.\n:::',
+  );
+  const choiceOf = ({ key }: { key: string }) => ({
+    id: /line \d/.exec(key)![0].replace(' ', '-'),
+    text: key,
+    reply: '',
+    right: true,
+  });
+  expect(newCaseIn(beat!, choiceOf, () => {}).marked).toEqual([1, 0]);
+});

@@ -35,6 +35,14 @@ test('a claim that holds names its evidence', async () => {
   });
 });
 
+test('a duplicate without a delay hits, although it lasts no time', async () => {
+  const claim = "claim.always('At most twice.', () => bank.charges <= 2);";
+  expect(await judged(charge, 'fault.duplicate(app, bank, 0);', claim)).toMatchObject({
+    status: 'holds',
+    untested: [],
+  });
+});
+
 describe('a claim is not tested', () => {
   test.each([
     ["fault.pause(app, '500ms');", 'App has nothing to do until 1 s'],
