@@ -38,8 +38,8 @@ export async function updateLesson(root: string, id: string): Promise<boolean> {
   try {
     const project = vitest.getRootProject();
     const pathOf = (file: string) => join(root, file);
-    // Pictures are accepted only after a look at them. Listings and goals are checked once the lesson is finished.
-    const testNamePattern = new RegExp(`^(?!.* (as pinned$|has listings|has goals))(.*of )?'?${id}([/:' ]|$)`);
+    // Pictures are accepted only after a look at them. Listings are checked once the lesson is finished.
+    const testNamePattern = new RegExp(`^(?!.* (as pinned$|has listings))(.*of )?'?${id}([/:' ]|$)`);
     await vitest.standalone();
     const ofLesson = (file: string) => project.createSpecification(pathOf(file), { testNamePattern });
     await vitest.runTestSpecifications([ofLesson(scoresTest)]);
