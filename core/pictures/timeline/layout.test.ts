@@ -146,6 +146,14 @@ test('everything drawn is inside the space given', () => {
   );
 });
 
+test('the background of a question mark ends at the edge of a card', () => {
+  const spans = [{ fromMs: 0, toMs: endMs, look: 'bar', tone: 'holds', says: 'Ana’s' }];
+  const drawn = { endMs, lanes: [{ ...emptyLane, id: '0', name: 'Ana', spans }], bands: [], arrows: [], told: [] };
+  const shapes = shapesOf(drawn, { width: 216, height: 96, nowMs: 23_345, asks: '0', isCard: true });
+  const backdrop = shapes.find((shape) => shape.is === 'rect' && shape.look === 'backdrop') as Box;
+  expect(backdrop.x + backdrop.width).toBeCloseTo(216, 1);
+});
+
 const report: Timeline = {
   endMs: 20_000,
   bands: [],

@@ -56,8 +56,9 @@ export function write(
       const pinnedTo = explains ? box : undefined;
       const fits = hasRoom(box, anchor, { x: 0, y: 0, width, height }, within ?? pinnedTo);
       if (!fits || !isFree || (!isOnBar && sheet.bars.some((bar) => touch(box, bar)))) continue;
+      const left = Math.max(0, box.x - 3);
+      const padded = { ...box, x: left, width: Math.min(width, box.x + box.width + 3) - left };
       // Down to the baseline only: the tip of an arrow may be just below it.
-      const padded = { ...box, x: box.x - 3, width: box.width + 6 };
       if (isBacked || sheet.lines.some((line) => touch(box, line)))
         rect(sheet, backing, isOnBar || backing !== 'backdrop' ? padded : { ...box, height: size }, 2);
       placeText(sheet, look, text, size, [x, y, anchor]);
