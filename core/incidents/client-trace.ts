@@ -133,8 +133,7 @@ function fileReader(name: string, note: (text: string) => void) {
         expiredMs.set(record.path, startedAtMs + record.atMs);
     },
     traces(): ClientTrace[] {
-      const traces =
-        readers.size === 0 ? [clientTraceReader(name).trace] : [...readers.values()].map(({ trace }) => trace);
+      const traces = readers.size === 0 ? [emptyTrace(name)] : [...readers.values()].map(({ trace }) => trace);
       // An observer saw the expiry when it happened, and the client only later, if at all.
       for (const ephemeral of traces.flatMap(({ ephemerals }) => ephemerals))
         if (expiredMs.has(ephemeral.path))
@@ -203,15 +202,20 @@ export function historyOfTraces(
 
 export interface ClientTrace extends CertaintyLog {
   sureUntilMs: Map<string, number>;
+  toldMs: Map<string, number>;
   sessions: Set<string>;
   ephemerals: Ephemeral[];
   /** By path, when it was notified that another client's znode was deleted. */
   gone: Map<string, number>;
 }
 
+function emptyTrace(name: string): ClientTrace {
+  return { name, sessions: new Set(), sureUntilMs: new Map(), toldMs: new Map(), ephemerals: [], gone: new Map() };
+}
+
 export function clientTraceReader(name: string) {
-  const trace: ClientTrace = { name, sessions: new Set(), sureUntilMs: new Map(), ephemerals: [], gone: new Map() };
-  const { sureUntilMs, ephemerals, gone } = trace;
+  const trace = emptyTrace(name);
+  const { sureUntilMs, toldMs, ephemerals, gone } = trace;
   /** By the address of the machine that owns it. */
   const byActor = new Map<string, Ephemeral>();
   const entries = new Map<string, string>();
@@ -234,7 +238,9 @@ export function clientTraceReader(name: string) {
     ephemeral.toMs = lastMs;
     ephemeral.end = end;
     byActor.delete(actor);
-    if (end !== 'unseen') doubt(ephemeral);
+    if (end === 'unseen') return;
+    toldMs.set(baseName(ephemeral.path), lastMs);
+    doubt(ephemeral);
   }
 
   function doubt(ephemeral: Ephemeral | undefined): void {

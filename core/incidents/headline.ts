@@ -48,14 +48,15 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
   const what = purpose === 'semaphore' ? `a lease of ${path}` : path;
   const how = lost!.ephemeral.kind === 'shared' ? 'while holding it as a reader' : 'while holding it';
   const first = `${who} lost ${what} ${how}: ${reasonOf(lost!, options)}.`;
-  if (!successor || purpose === 'semaphore') return { text: `${first}${workOf(options)}`, topic: 'absent-holder' };
+  if (!successor || purpose === 'semaphore')
+    return { text: `${first}${workOf(lost!, options)}`, topic: 'absent-holder' };
   const next = nameOf(successor.ephemeral.session);
   const isOther = next !== who;
   const bothMs = aftermath && isOther ? Math.min(aftermath.believesUntilMs, successor.toMs) - successor.fromMs : 0;
   const topic = purpose === 'election' ? 'leadership' : 'overlapping-holders';
   if (aftermath && bothMs > 0) {
     const count = aftermath.writes?.filter((atMs) => atMs >= successor.fromMs).length ?? 0;
-    const otherWork = aftermath.writes || aftermath.work ? workOf(options) : '';
+    const otherWork = aftermath.writes || aftermath.work ? workOf(lost!, options) : '';
     const harm = count > 0 ? ` ${who} wrote ${times(count, aftermath)} after it had passed to ${next}.` : otherWork;
     const why = capitalizeName(reasonOf(lost!, options, who));
     const mayGoOn =
@@ -71,13 +72,13 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
   const when = gapMs < 10 ? 'at once' : `${formatLongDuration(gapMs)} later`;
   if (!isOther) {
     const again = successor.ephemeral.session === lost!.ephemeral.session ? '' : ', with a new session';
-    const text = `${first} ${capitalizeName(next)} got it again ${when}${again}.${workOf(options)}`;
+    const text = `${first} ${capitalizeName(next)} got it again ${when}${again}.${workOf(lost!, options)}`;
     return { text, topic: 'absent-holder' };
   }
   const isUnknown = gapMs <= longAloneMs && !knowsAfter(aftermath);
   const doubt = isUnknown ? doubtOf(lost!, who, options) : '';
   return {
-    text: `${first} ${capitalizeName(next)} got it ${when}.${doubt}${workOf(options)}`,
+    text: `${first} ${capitalizeName(next)} got it ${when}.${doubt}${workOf(lost!, options)}`,
     topic: gapMs > longAloneMs ? 'absent-holder' : topic,
   };
 }
@@ -127,7 +128,7 @@ function outageBefore({ ephemeral, toMs }: EphemeralHolding, { outages }: Narrat
 }
 
 /** What the client's log shows of its work after the loss. */
-function workOf(options: NarrationOptions): string {
+function workOf(lost: EphemeralHolding, options: NarrationOptions): string {
   const { aftermath } = options;
   if (!aftermath) return '';
   const { writes, work = [], isBlind, name, maybeAheadMs } = aftermath;
@@ -149,10 +150,19 @@ function workOf(options: NarrationOptions): string {
     if (first.kind === 'refused') return ` ${name} tried to write after the loss, and failed: ${quote}.`;
     return ` By its own log, ${name} skipped a write after the loss: ${quote}.${writes ? noWriteText(options, aftermath) : ''}`;
   }
-  if (!writes) return ` ${name} had stopped relying on it by then.`;
+  if (!writes) return beliefText(lost, aftermath);
   if (aftermath.doubtedMs !== undefined)
     return ` By its own log, ${name} had known since ${wallClockTime(aftermath.doubtedMs, options)} that it might lose it, and no line after the loss is about a write.`;
   return noWriteText(options, aftermath);
+}
+
+/** A trace shows until when its client was certain of the lock, but not its writes. */
+function beliefText(lost: EphemeralHolding, { name, believesUntilMs, isLossUndated }: Aftermath): string {
+  if (believesUntilMs > lost.toMs)
+    return ` ${name} went on believing that it held it for ${overlapText(believesUntilMs - lost.toMs)}.`;
+  if (isLossUndated)
+    return ` Nothing shows when ${name} lost it, only when ${name} found out, so it may have relied on it in between.`;
+  return ` ${name} had stopped relying on it by then.`;
 }
 
 function noWriteText(options: NarrationOptions, { name, seenUntilMs }: Aftermath): string {

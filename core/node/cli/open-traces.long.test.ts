@@ -49,6 +49,14 @@ test('other clients’ traces show when a killed client’s session ended, but n
   expect(holdings).toEqual(whole.holdings);
 });
 
+test('a client that believed on after its loss is never cleared, with or without a next holder', async () => {
+  const asPermits = (name: string) => linesOf(name).map((line) => line.replaceAll('__lock__', '-lease-of-1-lock-'));
+  const gate = await read({ ana: asPermits('ana'), ben: asPermits('ben') });
+  expect(gate.says).toMatch(/^ana lost a lease of .* ana went on believing that it held it for 3\.7 s\.$/);
+  const alone = await read({ ana: linesOf('ana') });
+  expect(alone.says).toMatch(/ Nothing shows when ana lost it, .* may have relied on it in between\.$/);
+});
+
 test('a process that appends to a killed one’s trace has the same name', async () => {
   const ana = linesOf('ana');
   const isHeld = ana.findIndex((line) => line.includes('"to":"held"'));
