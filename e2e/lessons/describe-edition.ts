@@ -59,7 +59,7 @@ function testStory(lesson: Lesson, runs: () => LessonRuns): void {
   const inCi = (count: number) => inCiFor(count, lessons, lesson);
   test('proves its causes, its rules and its blamed line', () => expectTrueProofs(runs()));
   test('proves its counts over fifty runs', inCi(3), () => expectTrueCounts(runs()));
-  test('looks as pinned', inCi(6), () => expectPinnedStory(runs()));
+  test('looks as pinned', () => expectPinnedStory(runs()));
   test('shows the replies in its replies.txt', inCi(3), () => expectPinnedReplies(runs()));
   test('answers every pick in words that agree with the run', inCi(6), () => expectTrueTakes(runs()));
   test('has listings that do what their machines do', { ...python, ...inCi(3) }, () => expectTrueListings(runs()));

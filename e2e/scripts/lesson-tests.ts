@@ -12,7 +12,7 @@ const perLessonTests = [
   'lessons/kit/tests/stories.long.test.ts',
   'lessons/kit/tests/fifty-seeds.nightly.test.ts',
   'lessons/kit/tests/knob-ends.nightly.test.ts',
-  'lessons/kit/lesson-data.nightly.test.ts',
+  'lessons/kit/lesson-data.long.test.ts',
 ];
 
 /** Only for a lesson that has `danger`. It writes the scores that the story quotes, so it runs before the story is compiled. */

@@ -56,75 +56,63 @@ function run(folder: string, program: string) {
   });
 }
 
-test.runIf(isLinux)(
-  'only the newest files are kept, and each says again what is not at rest',
-  { tags: 'nightly' },
-  async () => {
-    const folder = inMemory();
-    recordTo(folder);
-    const breaker = circuitBreaker(() => {});
-    breaker.isolate();
-    await makeCalls(14_000);
-    const names = readdirSync(folder);
-    expect(names).toHaveLength(4);
-    expect(names.filter((name) => name.endsWith('.0.steps'))).toEqual([]);
-    for (const name of names) expect(statSync(join(folder, name)).size).toBeLessThan(2.5e6);
-    const lines = linesIn(folder);
-    expect(ofKind(lines, 'process')).toHaveLength(4);
-    expect(ofKind(lines, 'machine').filter(({ state }) => state === 'isolated')).toHaveLength(4);
-    const declared = new Set<number>();
-    const undeclared = lines.filter((line) => {
-      if (line.kind === 'process') declared.clear();
-      if (line.kind === 'machine') declared.add(line.id);
-      return line.kind === 'step' && !declared.has(line.id);
-    });
-    expect(undeclared).toEqual([]);
-    breaker.reset();
-  },
-);
+test.runIf(isLinux)('only the newest files are kept, and each says again what is not at rest', async () => {
+  const folder = inMemory();
+  recordTo(folder);
+  const breaker = circuitBreaker(() => {});
+  breaker.isolate();
+  await makeCalls(14_000);
+  const names = readdirSync(folder);
+  expect(names).toHaveLength(4);
+  expect(names.filter((name) => name.endsWith('.0.steps'))).toEqual([]);
+  for (const name of names) expect(statSync(join(folder, name)).size).toBeLessThan(2.5e6);
+  const lines = linesIn(folder);
+  expect(ofKind(lines, 'process')).toHaveLength(4);
+  expect(ofKind(lines, 'machine').filter(({ state }) => state === 'isolated')).toHaveLength(4);
+  const declared = new Set<number>();
+  const undeclared = lines.filter((line) => {
+    if (line.kind === 'process') declared.clear();
+    if (line.kind === 'machine') declared.add(line.id);
+    return line.kind === 'step' && !declared.has(line.id);
+  });
+  expect(undeclared).toEqual([]);
+  breaker.reset();
+});
 
-test(
-  'what a missing folder could not take is a gap, with its period and the states after it',
-  { tags: 'nightly' },
-  async () => {
-    warnings.length = 0;
-    const folder = join(onDisk(), 'later');
-    recordTo(folder);
-    const breaker = circuitBreaker(() => {});
-    await makeCalls(2000);
-    breaker.disable();
-    mkdirSync(folder);
-    await expect.poll(() => ofKind(linesIn(folder), 'machine').some(({ state }) => state === 'disabled')).toBe(true);
-    const lines = linesIn(folder);
-    const [gap] = ofKind(lines, 'gap');
-    expect(gap!.fromMs).toBe(lines[lines.indexOf(gap!) - 1]!.at);
-    expect(gap!.dropped).toBeGreaterThan(1000);
-    expect(warnings).toEqual([expect.stringContaining("ZOOTROPE_RECORD: the recording can't be written")]);
-    breaker.reset();
-  },
-);
+test('what a missing folder could not take is a gap, with its period and the states after it', async () => {
+  warnings.length = 0;
+  const folder = join(onDisk(), 'later');
+  recordTo(folder);
+  const breaker = circuitBreaker(() => {});
+  await makeCalls(2000);
+  breaker.disable();
+  mkdirSync(folder);
+  await expect.poll(() => ofKind(linesIn(folder), 'machine').some(({ state }) => state === 'disabled')).toBe(true);
+  const lines = linesIn(folder);
+  const [gap] = ofKind(lines, 'gap');
+  expect(gap!.fromMs).toBe(lines[lines.indexOf(gap!) - 1]!.at);
+  expect(gap!.dropped).toBeGreaterThan(1000);
+  expect(warnings).toEqual([expect.stringContaining("ZOOTROPE_RECORD: the recording can't be written")]);
+  breaker.reset();
+});
 
 test.runIf(isLinux).each([
   ['a full disk', onDisk, (path: string) => symlinkSync('/dev/full', path)],
   ['full memory', inMemory, (path: string) => symlinkSync('/dev/full', path)],
   ['a pipe that nobody reads', inMemory, (path: string) => void execFileSync('mkfifo', [path])],
-])(
-  'calls go on with %s, readers are told, and recording resumes',
-  { tags: 'nightly' },
-  async (_, folderOf, obstruct) => {
-    const folder = folderOf();
-    recordTo(folder);
-    await makeCalls(1);
-    await expect.poll(() => readdirSync(folder)).toHaveLength(1);
-    const stem = join(folder, readdirSync(folder)[0]!.replace('.0.steps', ''));
-    obstruct(`${stem}.1.steps`);
-    while (!existsSync(`${stem}.behind`)) await makeCalls(200);
-    await makeCalls(2000);
-    rmSync(`${stem}.1.steps`);
-    await expect.poll(() => existsSync(`${stem}.behind`)).toBe(false);
-    await expect.poll(() => ofKind(linesIn(folder), 'gap').length).toBeGreaterThan(0);
-  },
-);
+])('calls go on with %s, readers are told, and recording resumes', async (_, folderOf, obstruct) => {
+  const folder = folderOf();
+  recordTo(folder);
+  await makeCalls(1);
+  await expect.poll(() => readdirSync(folder)).toHaveLength(1);
+  const stem = join(folder, readdirSync(folder)[0]!.replace('.0.steps', ''));
+  obstruct(`${stem}.1.steps`);
+  while (!existsSync(`${stem}.behind`)) await makeCalls(200);
+  await makeCalls(2000);
+  rmSync(`${stem}.1.steps`);
+  await expect.poll(() => existsSync(`${stem}.behind`)).toBe(false);
+  await expect.poll(() => ofKind(linesIn(folder), 'gap').length).toBeGreaterThan(0);
+});
 
 test.runIf(isLinux)('a process that is killed inside a try has recorded that try', () => {
   const folder = inMemory();
