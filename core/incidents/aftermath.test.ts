@@ -64,7 +64,6 @@ test.each([-30_000, 0, 30_000])(
     const trace = {
       name: 'ana',
       sureUntilMs: new Map([['lock-1', 23_000 + aheadMs]]),
-      toldMs: new Map(),
       ephemerals: [{ ...znode, fromMs: 10_000 + aheadMs }],
     };
     expect(aftermathFromTrace(trace, { ...lost, ephemeral: znode })!.believesUntilMs).toBe(23_000);

@@ -22,8 +22,6 @@ export interface Aftermath {
   isCutShort?: true;
   /** Its log ends without showing that it noticed the loss or released the lock. */
   isOpenEnded?: true;
-  /** Only its own trace dates the loss, by when it was told, so the lock may have been gone long before. */
-  isLossUndated?: true;
   /** Only the user says that this log belongs to the session. */
   isAssumed?: true;
   /** The clock that timed its writes; the client's own by default. */
@@ -49,14 +47,12 @@ export interface CertaintyLog {
   name: string;
   /** By znode name, until when the client was certain that it held the lock. */
   sureUntilMs: ReadonlyMap<string, number>;
-  /** By znode name, when the client learned that the znode was gone. */
-  toldMs: ReadonlyMap<string, number>;
   /** Its own znodes, as far as it knew of them. */
   ephemerals: readonly Ephemeral[];
 }
 
 export function aftermathFromTrace(
-  { name, sureUntilMs, toldMs, ephemerals }: CertaintyLog,
+  { name, sureUntilMs, ephemerals }: CertaintyLog,
   { ephemeral, toMs }: EphemeralHolding,
 ): Aftermath | undefined {
   const untilMs = sureUntilMs.get(baseName(ephemeral.path));
@@ -65,12 +61,7 @@ export function aftermathFromTrace(
   const offMs =
     (ephemerals.find(({ path }) => baseName(path) === baseName(ephemeral.path))?.fromMs ?? NaN) - ephemeral.fromMs;
   const aheadMs = Number.isFinite(offMs) && Math.abs(offMs) >= nearMs ? offMs : 0;
-  return {
-    name,
-    session: ephemeral.session,
-    believesUntilMs: Math.max(toMs, untilMs - aheadMs),
-    ...(toldMs.get(baseName(ephemeral.path)) === toMs && { isLossUndated: true }),
-  };
+  return { name, session: ephemeral.session, believesUntilMs: Math.max(toMs, untilMs - aheadMs) };
 }
 
 /** The same client's other holdings. */

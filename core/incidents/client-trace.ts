@@ -5,7 +5,7 @@ import { participantOf } from '../trace/participant-of.ts';
 import type { RecordOf, TraceHeader, TraceRecord, Typed } from '../trace/record.ts';
 import { decodeLines, decodeText } from '../text/decode.ts';
 import { baseName } from '../zk/paths.ts';
-import { newEphemeral, type End, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
+import { isLoss, newEphemeral, type End, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
 import type { CertaintyLog } from './aftermath.ts';
 import { queuePosition } from './znode-paths.ts';
 import { timestampReader } from './client-log/timestamps.ts';
@@ -133,11 +133,12 @@ function fileReader(name: string, note: (text: string) => void) {
         expiredMs.set(record.path, startedAtMs + record.atMs);
     },
     traces(): ClientTrace[] {
-      const traces = readers.size === 0 ? [emptyTrace(name)] : [...readers.values()].map(({ trace }) => trace);
+      const traces =
+        readers.size === 0 ? [clientTraceReader(name).trace] : [...readers.values()].map(({ trace }) => trace);
       // An observer saw the expiry when it happened, and the client only later, if at all.
       for (const ephemeral of traces.flatMap(({ ephemerals }) => ephemerals))
         if (expiredMs.has(ephemeral.path))
-          Object.assign(ephemeral, { toMs: expiredMs.get(ephemeral.path), end: 'expired' });
+          Object.assign(ephemeral, { toMs: expiredMs.get(ephemeral.path), end: 'expired', isEndUndated: false });
       return traces;
     },
   };
@@ -202,20 +203,15 @@ export function historyOfTraces(
 
 export interface ClientTrace extends CertaintyLog {
   sureUntilMs: Map<string, number>;
-  toldMs: Map<string, number>;
   sessions: Set<string>;
   ephemerals: Ephemeral[];
   /** By path, when it was notified that another client's znode was deleted. */
   gone: Map<string, number>;
 }
 
-function emptyTrace(name: string): ClientTrace {
-  return { name, sessions: new Set(), sureUntilMs: new Map(), toldMs: new Map(), ephemerals: [], gone: new Map() };
-}
-
 export function clientTraceReader(name: string) {
-  const trace = emptyTrace(name);
-  const { sureUntilMs, toldMs, ephemerals, gone } = trace;
+  const trace: ClientTrace = { name, sessions: new Set(), sureUntilMs: new Map(), ephemerals: [], gone: new Map() };
+  const { sureUntilMs, ephemerals, gone } = trace;
   /** By the address of the machine that owns it. */
   const byActor = new Map<string, Ephemeral>();
   const entries = new Map<string, string>();
@@ -237,10 +233,9 @@ export function clientTraceReader(name: string) {
     if (!ephemeral) return;
     ephemeral.toMs = lastMs;
     ephemeral.end = end;
+    ephemeral.isEndUndated = isLoss(ephemeral);
     byActor.delete(actor);
-    if (end === 'unseen') return;
-    toldMs.set(baseName(ephemeral.path), lastMs);
-    doubt(ephemeral);
+    if (end !== 'unseen') doubt(ephemeral);
   }
 
   function doubt(ephemeral: Ephemeral | undefined): void {
@@ -345,7 +340,7 @@ function withEnd(ephemeral: Ephemeral, goneMs: number, doubtedMs = Infinity): Ep
     return { ...ephemeral, toMs: goneMs, end: 'removed' };
   const isOpen = ephemeral.end === undefined || ephemeral.end === 'unseen';
   const isEarlier = isOpen ? goneMs < Infinity : ephemeral.end === 'expired' && goneMs < ephemeral.toMs!;
-  return isEarlier ? { ...ephemeral, toMs: goneMs, end: 'expired' } : ephemeral;
+  return isEarlier ? { ...ephemeral, toMs: goneMs, end: 'expired', isEndUndated: false } : ephemeral;
 }
 
 /** @returns for each contender that didn't release, when a later one first held the lock. */

@@ -135,7 +135,8 @@ function narrateEphemeral(
     expired: `${who}’s session expires${silence}, and ${who} ${lost}.`,
     unseen: `${who}’s znode is gone at some time after this; the log does not say when or why.`,
   };
-  events.push({ atMs: ephemeral.toMs, text: ends[ephemeral.end] });
+  const foundOut = `${who} finds out that ${ephemeral.end === 'expired' ? 'its session has expired' : 'its znode is gone'}.`;
+  events.push({ atMs: ephemeral.toMs, text: ephemeral.isEndUndated ? foundOut : ends[ephemeral.end] });
   return events;
 }
 

@@ -74,15 +74,15 @@ function heldSpan({ ephemeral, ...held }: EphemeralHolding, view: FigureWindow):
   const { session, token } = ephemeral;
   // The start of the holding may be unknown, but it can't precede the znode.
   const [fromMs, toMs] = [Math.max(held.fromMs, ephemeral.fromMs), held.toMs];
-  const isCertain = fromMs < (view.unconfirmedFromMs ?? Infinity);
+  const isCertain = fromMs < (view.unconfirmedFromMs ?? Infinity) && !ephemeral.isEndUndated;
   const short = `${isCertain ? '' : 'perhaps '}${view.nameOf(session)}’s`;
   const label = token === 0 ? short : `${short}, token ${token}`;
   return { fromMs, toMs, look: 'ground', tone: isCertain ? 'holds' : 'doubtful', label, short, says: short };
 }
 
 /** How long the ensemble had heard nothing when it ended the session; it may have been longer. */
-function countdownOf({ ephemeral: { timeoutMs, end }, toMs }: EphemeralHolding): Wedge[] {
-  if (timeoutMs === undefined || end === 'removed') return [];
+function countdownOf({ ephemeral: { timeoutMs, end, isEndUndated }, toMs }: EphemeralHolding): Wedge[] {
+  if (timeoutMs === undefined || end === 'removed' || isEndUndated) return [];
   return [{ fromMs: toMs - timeoutMs, toMs, label: 'time left without a heartbeat' }];
 }
 

@@ -157,11 +157,11 @@ function workOf(lost: EphemeralHolding, options: NarrationOptions): string {
 }
 
 /** A trace shows until when its client was certain of the lock, but not its writes. */
-function beliefText(lost: EphemeralHolding, { name, believesUntilMs, isLossUndated }: Aftermath): string {
-  if (believesUntilMs > lost.toMs)
-    return ` ${name} went on believing that it held it for ${overlapText(believesUntilMs - lost.toMs)}.`;
-  if (isLossUndated)
-    return ` Nothing shows when ${name} lost it, only when ${name} found out, so it may have relied on it in between.`;
+function beliefText({ ephemeral, toMs }: EphemeralHolding, { name, believesUntilMs }: Aftermath): string {
+  if (believesUntilMs > toMs)
+    return ` For another ${overlapText(believesUntilMs - toMs)}, ${name} believed that it was still a holder.`;
+  if (ephemeral.isEndUndated)
+    return ` The trace shows only when ${name} found out, so ${name} may have gone on working after the loss.`;
   return ` ${name} had stopped relying on it by then.`;
 }
 

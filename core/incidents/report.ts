@@ -37,7 +37,7 @@ export function reportOf(named: NamedIncident, history: ServerHistory): Incident
   );
   return {
     headline: headline.text,
-    when: incidentTime(incident, history),
+    when: `${incident.lost?.ephemeral.isEndUndated ? 'no later than ' : ''}${incidentTime(incident, history)}`,
     events: events.map(({ text }, at) => ({ time: times[at]!, text })),
     about: [...sessionsInvolved(named, history), ...causeOf(named), ...productOf(incident), ...asidesOf(history)],
     losses: otherLosses(named, history),

@@ -49,12 +49,22 @@ test('other clients’ traces show when a killed client’s session ended, but n
   expect(holdings).toEqual(whole.holdings);
 });
 
-test('a client that believed on after its loss is never cleared, with or without a next holder', async () => {
-  const asPermits = (name: string) => linesOf(name).map((line) => line.replaceAll('__lock__', '-lease-of-1-lock-'));
-  const gate = await read({ ana: asPermits('ana'), ben: asPermits('ben') });
-  expect(gate.says).toMatch(/^ana lost a lease of .* ana went on believing that it held it for 3\.7 s\.$/);
-  const alone = await read({ ana: linesOf('ana') });
-  expect(alone.says).toMatch(/ Nothing shows when ana lost it, .* may have relied on it in between\.$/);
+const asPermits = (name: string) => linesOf(name).map((line) => line.replaceAll('__lock__', '-lease-of-1-lock-'));
+
+test('the report says how long a client believed in a permit that it had lost', async () => {
+  const { says } = await read({ ana: asPermits('ana'), ben: asPermits('ben') });
+  expect(says).toMatch(/^ana lost a lease of .* For another 3\.7 s, ana believed that it was still a holder\.$/);
+});
+
+test('a trace alone doesn’t date a loss, or clear its client', async () => {
+  const out = join(folder, 'picture.html');
+  const { stdout } = await callZootrope('open', join(fixture, 'ana.ndjson'), '--out', out);
+  expect(stdout).toContain('The trace shows only when ana found out, so ana may have gone on working after the loss.');
+  expect(stdout).toContain('When: no later than 2026-12-22 04:35:03 UTC');
+  expect(stdout).toContain('04:35:03.323  ana finds out that its session has expired.');
+  const picture = readFileSync(out, 'utf8');
+  expect(picture).toContain('perhaps ana’s');
+  expect(picture).not.toContain('time left without a heartbeat');
 });
 
 test('a process that appends to a killed one’s trace has the same name', async () => {
