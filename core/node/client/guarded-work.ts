@@ -1,5 +1,6 @@
 /** Knows whether the work under a lock has really stopped. Aborting a signal only asks it to. */
 
+import { holdingName, type Gate } from './holding-name.ts';
 import { currentOwner, type WorkOwner } from './running-work.ts';
 
 /** Work that takes this long to stop probably ignores its signal, and nothing else would explain why others have to wait. */
@@ -7,15 +8,15 @@ const warnAfterMs = 30_000;
 
 /** One run of the work under a lock, with everything that it has started and then given up on. */
 export class GuardedWork implements WorkOwner {
-  readonly path: string;
+  readonly gate: Gate;
   /** The work of the lock or bulkhead around this one. */
   readonly #outer = currentOwner!.getStore();
   readonly #running = new Set<Promise<unknown>>();
   readonly #onSettled: (() => void)[] = [];
   #isFinishing = false;
 
-  constructor(path: string) {
-    this.path = path;
+  constructor(gate: Gate) {
+    this.gate = gate;
   }
 
   /** Calls a part of the work, and counts it as running until its promise has settled. */
@@ -46,7 +47,7 @@ export class GuardedWork implements WorkOwner {
     this.#isFinishing = true;
     this.#notifyIfSettled();
     if (this.#running.size === 0) return settled;
-    const message = `the lock on ${this.path} is kept, because work that was told to stop is still running: pass its signal on`;
+    const message = `${holdingName(this.gate)} is kept, because work that was told to stop is still running: pass its signal on`;
     const overdue = setTimeout(() => process.emitWarning(message), warnAfterMs).unref();
     this.onSettled(() => clearTimeout(overdue));
     this.#outer?.waitFor(settled);

@@ -15,6 +15,7 @@ import type { Acl } from '../../zk/messages.ts';
 import { lockLost } from '../recorder/shared-recording.ts';
 import { callerContext } from './caller-context.ts';
 import { checkedController } from './checked-signal.ts';
+import { holdingName } from './holding-name.ts';
 import { whenAborted } from './when-aborted.ts';
 import type { RecipeSession } from './session.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
@@ -31,7 +32,7 @@ import { ZooKeeperError } from './zookeeper-error.ts';
 export type LockState = 'held' | 'doubtful' | 'lost' | 'released';
 
 /**
- * A lock that you have acquired.
+ * A lock that you have acquired, or a permit of a semaphore.
  * @see docs/client/locks.md#stop-a-late-write
  */
 export interface Lock extends AsyncDisposable {
@@ -117,13 +118,11 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
         case 'failed':
           stopWaiting();
           unsubscribe();
-          return reject(
-            effect.why === 'cancelled' ? (signal!.reason as Error) : lockError(session, effect, input.path),
-          );
+          return reject(effect.why === 'cancelled' ? (signal!.reason as Error) : lockError(session, effect, input));
         case 'intruded':
           if (isIntruded) return;
           isIntruded = true;
-          process.emitWarning(lockError(session, { why: 'intruded', by: effect.by }, input.path).message);
+          process.emitWarning(lockError(session, { why: 'intruded', by: effect.by }, input).message);
           return become('doubtful');
         case 'puzzled':
           return warnOfUnknownLock(effect.name, input.path);
@@ -142,7 +141,7 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
     function end(next: Exclude<LockState, 'held'>): void {
       ended ??= next;
       if (!certain) return;
-      const reason = new Error(`the lock on ${input.path} is ${ended}`);
+      const reason = new Error(`${holdingName(input)} is ${ended}`);
       asCaller(() => certain!.abort(ended === 'released' ? reason : lockLost(reason)));
     }
 
@@ -211,16 +210,17 @@ export const whyExhausted = 'its sequence numbers are used up; delete that znode
 export function lockError(
   session: RecipeSession,
   { why, by }: { why: WhyFailed; by?: Intruder },
-  path: string,
+  { path, amongOthers }: LockInput,
 ): ZooKeeperError {
+  const call = `${amongOthers === 'semaphore' ? 'semaphore' : 'lock'} ${path}`;
   if (by) {
     const instead = by.instead ? `${calls[by.instead]} or another path` : 'another path';
     const what = `${by.who} is in use on ${path}, and both could hold it at the same time: use ${instead}`;
     return new ZooKeeperError('BadArguments', what, { definite: true });
   }
-  if (why === 'exhausted') return new ZooKeeperError('BadArguments', `lock ${path}: ${whyExhausted}`);
+  if (why === 'exhausted') return new ZooKeeperError('BadArguments', `${call}: ${whyExhausted}`);
   const name = why === 'expired' ? 'SessionExpired' : (why as ErrorName);
-  return session.errorOf(name, `lock ${path}`);
+  return session.errorOf(name, call);
 }
 
 /** @internal */

@@ -16,7 +16,8 @@ import { withReason } from './zookeeper-error.ts';
 
 export interface LinkedRecipe {
   rules: RecipeRules;
-  path: string;
+  /** What it holds, as a warning names it: `the lock on /jobs`. */
+  name: string;
   /** Undefined for a session that isn't on our sockets. */
   lease(): LeaseMonitor | undefined;
   isConnected(): boolean;
@@ -109,7 +110,7 @@ export class RecipeLink {
     const count = ++this.#failingOf(id).postponements;
     if (count === postponing.warnAt)
       process.emitWarning(
-        `can’t hold the lock on ${this.#recipe.path} yet: no quorum confirms the session in time. If ZooKeeper is only slow, raise timeoutMs or set probeQuorum: false`,
+        `can’t hold ${this.#recipe.name} yet: no quorum confirms the session in time. If ZooKeeper is only slow, raise timeoutMs or set probeQuorum: false`,
       );
     this.#retry(id, rule, Math.min(postponing.maxMs, count * postponing.stepMs));
   }
@@ -148,7 +149,7 @@ export class RecipeLink {
   }
 
   #warn(problem: string, error: ErrorName): void {
-    const what = withReason(`${problem} ${this.#recipe.path}`, error);
+    const what = withReason(`${problem} ${this.#recipe.name}`, error);
     process.emitWarning(`${what}. The client keeps trying while its session lasts`);
   }
 

@@ -53,12 +53,12 @@ export const lockRules: RecipeRules = {
     leave: onZnode,
   },
   states: {
-    queued: { role: 'waiter', mustSucceed: { requests: ['revoke'], problem: 'can’t revoke the lock on' } },
-    held: { role: 'holder', mustSucceed: { requests: ['attend', 'look'], problem: 'can’t watch the lock on' } },
-    doubtful: { role: 'holder', mustSucceed: { requests: ['verify'], problem: 'can’t confirm the lock on' } },
-    releasing: { mustSucceed: { requests: ['leave'], problem: 'can’t release the lock on' } },
+    queued: { role: 'waiter', mustSucceed: { requests: ['revoke'], problem: 'can’t revoke' } },
+    held: { role: 'holder', mustSucceed: { requests: ['attend', 'look'], problem: 'can’t watch' } },
+    doubtful: { role: 'holder', mustSucceed: { requests: ['verify'], problem: 'can’t confirm' } },
+    releasing: { mustSucceed: { requests: ['leave'], problem: 'can’t release' } },
     cleaning: {
-      mustSucceed: { requests: ['seek', 'leave'], problem: 'can’t leave the queue for the lock on' },
+      mustSucceed: { requests: ['seek', 'leave'], problem: 'can’t leave the queue for' },
     },
   },
 };
@@ -74,13 +74,13 @@ export const registrarRules: RecipeRules = {
   },
   states: {
     registering: {
-      mustSucceed: { requests: ['register', 'makeList', 'look'], problem: 'can’t restore the registration' },
+      mustSucceed: { requests: ['register', 'makeList', 'look'], problem: 'can’t restore' },
     },
     registered: {
       role: 'holder',
-      mustSucceed: { requests: ['attend'], problem: 'can’t watch the registration' },
+      mustSucceed: { requests: ['attend'], problem: 'can’t watch' },
     },
-    withdrawing: { mustSucceed: { requests: ['look', 'delete'], problem: 'can’t withdraw the registration' } },
+    withdrawing: { mustSucceed: { requests: ['look', 'delete'], problem: 'can’t withdraw' } },
   },
   starting: 'registering',
 };

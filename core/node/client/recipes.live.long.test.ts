@@ -306,14 +306,15 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
     };
     const place = async (zk: ZooKeeper) => `${path}/${(await zk.getChildren(path))[0]!}`;
 
-    test.each(Object.entries(takes))('a %s is lost, and nothing is left to release', async (_kind, take) => {
+    test.each(Object.entries(takes))('a %s is lost, and nothing is left to release', async (kind, take) => {
       const [ana, operator] = [await client(), await client()];
       const lock = await take(ana);
       const lost = aborted(lock.signal);
       await operator.delete(await place(operator));
       await operator.delete(path);
       await lost;
-      expect([lock.state, lock.signal.reason]).toEqual(['lost', new Error(`the lock on ${path} is lost`)]);
+      const name = kind === 'semaphore' ? 'the permit for' : 'the lock on';
+      expect([lock.state, lock.signal.reason]).toEqual(['lost', new Error(`${name} ${path} is lost`)]);
       await lock.release();
       await (await take(ana)).release();
     });

@@ -38,7 +38,7 @@ export interface Recipes {
    */
   readLock(path: string, options?: LockOptions): Promise<Lock>;
   /**
-   * Waits for one of `permits` places. If a caller ahead of you in the queue passed fewer permits, that smaller limit
+   * Waits for one of the semaphore's `permits`, which you hold and release as you do a lock. If a caller ahead of you in the queue passed fewer permits, that smaller limit
    * applies to you too, so a raised limit takes effect once the holders with the old limit have left. A `lock` or
    * `readLock` on the same path counts as a limit of one.
    *

@@ -12,6 +12,7 @@ import type { MachineRecording } from '../recorder/machine-recording.ts';
 import { recording } from '../recorder/recorder.ts';
 import type { ServerAddress } from '../wire/servers.ts';
 import { GuardedWork } from './guarded-work.ts';
+import type { Gate } from './holding-name.ts';
 import type { Keeper, OpenSession } from './session-handover.ts';
 import { clientSession, type ClientSession } from './session.ts';
 import { socketDriver } from './socket-driver.ts';
@@ -37,9 +38,9 @@ export class SessionKeeper implements Keeper {
     this.#closeWithinMs = closeWithinMs;
   }
 
-  /** Call it before work starts under the lock on this path. */
-  guard(path: string): GuardedWork {
-    const work = new GuardedWork(path);
+  /** Call it before work starts under this lock or semaphore. */
+  guard(gate: Gate): GuardedWork {
+    const work = new GuardedWork(gate);
     this.#running.add(work);
     work.onSettled(() => {
       this.#running.delete(work);
@@ -91,11 +92,14 @@ export class SessionKeeper implements Keeper {
     review();
   }
 
-  /** Limitation: servers before 3.6 can't list a session's ephemerals, so there all of them stay until the session ends. */
+  /**
+   * Limitation: servers before 3.6 can't list a session's ephemerals, so there all of them stay until the session ends. And
+   * the session keeps all its permits of a semaphore for as long as the work under one of them runs.
+   */
   #deleteUnneeded(session: ClientSession): void {
     session.submit({ op: 'getEphemerals', prefix: '/' }, {}, (_error, body) => {
       if (body?.op !== 'getEphemerals') return;
-      const locks = Array.from(this.#running, ({ path }) => (this.#chroot + path).replace(/(?<=.)\/$/, ''));
+      const locks = Array.from(this.#running, ({ gate }) => (this.#chroot + gate.path).replace(/(?<=.)\/$/, ''));
       for (const path of body.ephemerals)
         if (!locks.includes(parentOf(path)!)) session.submit({ op: 'delete', path, version: -1 }, {}, () => {});
     });

@@ -7,6 +7,7 @@ import { explainLogin } from '../wire/explain-login.ts';
 import { callerContext, type CallerContext } from './caller-context.ts';
 import type { RecipeConnection, SessionDriver } from './driver.ts';
 import type { GuardedWork } from './guarded-work.ts';
+import type { Gate } from './holding-name.ts';
 import { type clientWatchers, sessionListeners, isSessionEvent } from './listeners.ts';
 import { withCreate2Fallback, requestLimit, type ReplyCallback, promised, type RequestOptions } from './requests.ts';
 import { describeRequest, withReason, ZooKeeperError } from './zookeeper-error.ts';
@@ -25,7 +26,7 @@ export function clientSession(
   driver: SessionDriver,
   input: SessionInput,
   { closeWithinMs, maxRequestBytes }: SessionLimits,
-  guardWork?: (path: string) => GuardedWork,
+  guardWork?: (gate: Gate) => GuardedWork,
 ) {
   const { lease } = driver;
   const listeners = sessionListeners(() => lease?.isInDoubt() === true);
@@ -86,7 +87,7 @@ export function clientSession(
       return new ZooKeeperError(name, explain(what, name), { definite });
     },
     runRecipe: driver.runRecipe,
-    /** Only on sockets. Follows the work that is about to start under the lock on a path. */
+    /** Only on sockets. Follows the work that is about to start under a lock. */
     guardWork,
     /** Runs a function shortly, or before the next request if that comes first. @returns a function that cancels it. */
     defer: deferred.add,

@@ -43,6 +43,7 @@ export interface LockOnInput {
  * @internal
  */
 export const lockEntries = {
+  permits: v.optional(numberThat((count) => Number.isSafeInteger(count) && count >= 1, 'a whole number from 1 up')),
   acquireWithinMs: v.optional(numberThat((ms) => ms >= 0, 'a number of milliseconds from 0 up')),
   acl: aclOption,
 };
@@ -50,7 +51,6 @@ export const lockEntries = {
 const lockInput = strictOptions({
   path: v.unknown(),
   contender: v.optional(v.custom<string>(isContender, 'a name without a slash')),
-  permits: v.optional(numberThat((count) => Number.isSafeInteger(count) && count >= 1, 'a whole number from 1 up')),
   reentrant: v.optional(v.boolean('true or false')),
   revocable: v.optional(v.boolean('true or false')),
   ...lockEntries,
@@ -67,8 +67,8 @@ export type LockActor = ActorRefFrom<SessionLock>;
 let lockCount = 0;
 
 /**
- * Returns {@link lockMachine}, wired to a session, so that you can acquire and release the lock yourself. With one
- * permit it takes the same lock as {@link withLock}, and with more it takes the client's semaphore.
+ * Returns {@link lockMachine}, wired to a session, so that you can acquire and release the lock yourself. It takes
+ * the same lock or semaphore as {@link withLock}.
  *
  * - The lock becomes `doubtful` when its session is disconnected. It also does when no quorum confirms the session,
  *   although the session's actor then stays `connected`.

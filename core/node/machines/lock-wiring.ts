@@ -3,6 +3,7 @@ import type { LockInput } from '../../machines/lock/lock.ts';
 import type { Submit } from '../../machines/session/events.ts';
 import type { Acl } from '../../zk/messages.ts';
 import { inThisContext } from '../client/caller-context.ts';
+import { holdingName, type Gate } from '../client/holding-name.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
 import { withContenderName } from '../client/named-session.ts';
 import { RecipeLink } from '../client/recipe-link.ts';
@@ -24,7 +25,7 @@ export interface LockWiring {
 /** @param onStuck is called with the lock's state when one of its requests keeps failing. */
 export function lockWiring(
   session: SessionActor,
-  { path, acl }: { path: string; acl?: Acl[] | undefined },
+  { path, permits, acl }: Gate & { acl?: Acl[] | undefined },
   onStuck: (state: string) => void = () => {},
 ): LockWiring {
   let attached: AnyActorRef | undefined;
@@ -36,7 +37,7 @@ export function lockWiring(
   const hiddenAcl = () => acl && (partsOf(session)?.secrets.hideIds(acl) ?? acl);
   const link = new RecipeLink({
     rules: lockRules,
-    path,
+    name: holdingName({ path, permits }),
     lease: () => partsOf(session)?.lease,
     isConnected: () => isConnected(session),
     sessionId,

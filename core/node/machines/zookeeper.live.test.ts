@@ -201,6 +201,29 @@ describe('withLock on ZooKeeper', needs(anyZooKeeper), () => {
     expect(new Set(tokens).size).toBe(4);
   });
 
+  test('with permits, it shares the client’s semaphore, and a lost permit stops only its own work', async () => {
+    const [[zk, path], session, first, second] = [await clientAndPath(), open(), obedientWork(), obedientWork()];
+    const gated = (work: (args: WorkArgs) => unknown, acquireWithinMs = 60_000) =>
+      invoke(withLock(session, path, work, { permits: 3, acquireWithinMs }));
+    const permit = await zk.semaphore(path, 3);
+    const [loser, keeper] = [gated(first.work), gated(second.work)];
+    const [lost, kept] = await Promise.all([first.started, second.started]);
+    expect(new Set([permit.token, lost.token, kept.token]).size).toBe(3);
+    expect(await gated(() => {}, 20).result).toMatchObject({
+      error: { message: `timeout: did not get the permit for ${path} (acquireWithinMs is 20)` },
+    });
+
+    const next = gated(({ token }) => token > kept.token);
+    const own = (await zk.getChildren(path)).find((name) => name.endsWith('-lease-of-3-lock-0000000001'));
+    await zk.delete(`${path}/${own}`);
+    expect(await loser.result).toMatchObject({
+      error: { error: 'lost', message: `lost: another client may hold the permit for ${path}` },
+    });
+    expect(await next.result).toEqual({ output: true });
+    expect([lost.signal.aborted, kept.signal.aborted, permit.state]).toEqual([true, false, 'held']);
+    keeper.leave();
+  });
+
   test('steps of a machine get the token of the nearest lock', async () => {
     const [session, path] = [open(), `/${randomUUID()}`];
     const tokens: number[] = [];
@@ -326,7 +349,8 @@ test('withLock refuses bad arguments', async () => {
   expect(() => withLock('zk', '/l', work, 1000 as never)).toThrow('withLock: options must be an object');
   expect(() => withLock('zk', '/l', work, { acquireWithinMs: -1 })).toThrow('must be a number of milliseconds');
   expect(() => withLock('zk', '/l', work, { timeout: 1 } as never)).toThrow('did you mean acquireWithinMs?');
-  expect(() => withLock('zk', '/l', work, { permits: 2 } as never)).toThrow('so use lockOn');
+  expect(() => withLock('zk', '/l', work, { reentrant: true } as never)).toThrow('so use lockOn');
+  expect(() => withLock('zk', '/l', work, { permits: 1.5 })).toThrow('permits must be a whole number from 1 up');
   expect(() => withLock('zk', '/l', work, { acl: 'creator' } as never)).toThrow('acl must be a list');
   expect(String((await invoke(withLock('nobody', '/l', work)).result).error)).toContain("running one, not 'nobody'");
 });
