@@ -54,3 +54,12 @@ test('a text that is too long gets one line, at once', () => {
     { line: 1, code: 'limit', message: expect.stringContaining('4000 characters') },
   ]);
 });
+
+test('names are the same whether their accents are composed or not, but paths differ', () => {
+  const text = (name: string): string =>
+    `${name} and "Zoë B" take /lock, write the résumé\n2 s: pause José for 20 s\nexpect "Zoë B" writes`;
+  const composed = text('José');
+  expect(syntaxTree(text('Jose\u0301'))).toEqual(syntaxTree(composed));
+  expect(syntaxTree(composed.normalize('NFD'))).toEqual(syntaxTree(composed));
+  expect(syntaxTree('ana takes /cafe\u0301')).not.toEqual(syntaxTree('ana takes /caf\u00e9'));
+});

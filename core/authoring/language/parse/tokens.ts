@@ -125,7 +125,10 @@ const tokenPattern = new RegExp(
   'giu',
 );
 
-/** Never fails: a character that fits nothing else becomes a `mark`. */
+/**
+ * Never fails: a character that fits nothing else becomes a `mark`. Words are composed (NFC), so that names that look the same are
+ * the same. A path stays as written, because ZooKeeper tells the two forms apart.
+ */
 export function tokenize(line: string): Token[] {
   const tokens: Token[] = [];
   tokenPattern.lastIndex = 0;
@@ -134,7 +137,7 @@ export function tokenize(line: string): Token[] {
     const range = { from: found.index, to: found.index + found[0].length };
     const known = units.get(unit.toLowerCase());
     if (quoted !== undefined) {
-      const spelling = plainWords(quoted.slice(1, -1));
+      const spelling = plainWords(quoted.slice(1, -1).normalize());
       tokens.push({ kind: 'word', text: idOfName(spelling), spelling, isQuoted: true, value: 0, ...range });
     } else if (clock ?? minutes) tokens.push(colonTime(found, range));
     else if (sum !== undefined) {
@@ -158,7 +161,7 @@ export function tokenize(line: string): Token[] {
       /\b(?:no|new|other|first|second|third|last|next|old|each|every) one$/i.test(line.slice(0, range.to))
     )
       tokens.push({ kind: 'word', text: word!.toLowerCase(), value: 0, ...range });
-    else tokens.push(...wordTokens(word!, range));
+    else tokens.push(...wordTokens(word!.normalize(), range));
   }
   return tokens;
 }
