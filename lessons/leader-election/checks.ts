@@ -1,8 +1,10 @@
 /** Judges a run by the prices that the website and the shop accept. */
 import { beliefsApart } from '../../core/analysis/check/mutual-exclusion.ts';
 import { didNotHappen, type Finding } from '../../core/analysis/check/verdict.ts';
+import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { isComplete, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { checksTokens, isLate, type ResourceWrite, writesOf } from '../../core/analysis/facts/writes.ts';
+import { isIn } from '../../core/pictures/timeline/spans.ts';
 import { formatRoughDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { lateWriteHarms } from '../kit/outcome/locks.ts';
@@ -64,7 +66,9 @@ function isLucky(trace: Trace): boolean {
   const first = orders.find((order) => order.who === 'bo' && order.turn >= 0);
   if (!first || orders.some(isLate)) return false;
   const { seq } = first.step;
-  const isStillOrdering = stepsOf(trace, 'ana/orders').findLast((step) => step.seq < seq)?.to === 'ordering';
+  // A killed process takes no further step, so its last state says nothing.
+  const isDead = isIn(faultIntervals(trace, 'kill', 'ana'), first.step.atMs);
+  const isStillOrdering = !isDead && stepsOf(trace, 'ana/orders').findLast((step) => step.seq < seq)?.to === 'ordering';
   const isFenced = (shop: string) =>
     checksTokens(trace, shop) && writesOf(trace, shop).some((write) => write.who === 'bo' && write.step.seq <= seq);
   return isStillOrdering && !shops.every(isFenced);
