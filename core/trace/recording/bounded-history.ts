@@ -3,17 +3,18 @@
  *
  * Whatever is left out lies within a gap, so the history is complete outside its gaps. Each gap keeps the last steps that
  * machines took in it, so their states are right when it ends. No entry is ever moved or made up.
+ *
+ * An excerpt keeps to the budget. The history itself holds more, so that it can trim in batches, and an entry costs the same
+ * however many episodes are under way.
  */
 
-import { restingStateOf, slotOf, topStateOf, type Entry, type RecordedEpisode } from './entry.ts';
+import { periodOf, restingStateOf, slotOf, topStateOf, type Entry, type RecordedEpisode } from './entry.ts';
 import type { Landmarks } from './landmarks.ts';
 import type { HostPeriod } from './host-period.ts';
 
 interface TrimmedPeriod extends HostPeriod {
   lastSteps: Entry[];
 }
-
-type Stretch = Pick<RecordedEpisode, 'entries' | 'endMs'>;
 
 export interface HistoryExcerpt {
   entries: Entry[];
@@ -26,25 +27,24 @@ export interface HistoryExcerpt {
 /** An episode that never ends, such as endless retries, loses its middle when it grows beyond this many entries. */
 const longestEpisode = 300;
 const keptOpening = 40;
-/** Trimming goes this far below the budget, so that it runs seldom. */
-const slack = 0.15;
 /** How many machines without any kept entry are remembered because they aren't at rest, as an open breaker isn't. */
 const mostLingering = 16;
 
 export class BoundedHistory {
   readonly #budget: number;
   readonly #landmarks: Landmarks;
-  readonly #kept = new Set<RecordedEpisode>();
-  /** Episodes that were left out before their end, because too many ran at once. */
-  readonly #hidden = new Set<RecordedEpisode>();
+  /** Oldest first. An episode without entries is in neither set. */
+  readonly #running = new Set<RecordedEpisode>();
+  readonly #finished = new Set<RecordedEpisode>();
+  /** The next trim joins them. */
   #gaps: TrimmedPeriod[] = [];
-  #size = 0;
-  #trimsAt: number;
+  /** How many entries may still come before the next trim. */
+  #room: number;
 
   /** @param budget in entries. @param unknownUntilMs the end of an initial gap. */
   constructor(budget: number, landmarks: Landmarks, unknownUntilMs?: number) {
     this.#budget = budget;
-    this.#trimsAt = budget;
+    this.#room = 2 * budget;
     this.#landmarks = landmarks;
     if (unknownUntilMs !== undefined) this.#gaps = [{ fromMs: -Infinity, toMs: unknownUntilMs, lastSteps: [] }];
   }
@@ -56,27 +56,32 @@ export class BoundedHistory {
   /** An episode that is over may still get entries, such as a reply that nobody waits for. */
   add(episode: RecordedEpisode, entry: Entry): void {
     episode.entries.push(entry);
-    if (episode.isKept) {
-      this.#kept.add(episode);
-      this.#size++;
-    } else if (episode.isOver) this.#leaveOut([{ entries: [entry] }]);
+    if (episode.isKept) (episode.isOver ? this.#finished : this.#running).add(episode);
+    else this.#gaps.push(gapOver({ entries: [entry] }));
     if (episode.entries.length > longestEpisode) this.#shorten(episode);
-    if (this.#size > this.#trimsAt) this.#trim();
+    if (--this.#room < 0) this.#trim();
   }
 
   end(episode: RecordedEpisode): void {
     episode.isOver = true;
-    if (this.#hidden.delete(episode)) this.#leaveOut([episode]);
+    if (this.#running.delete(episode)) this.#finished.add(episode);
   }
 
-  /** @returns the episodes that weren't over before `fromMs`. */
+  /** @returns the episodes that weren't over before `fromMs`, as far as the budget goes. */
   excerpt(fromMs: number): HistoryExcerpt {
-    const episodes = [...this.#kept];
-    const isEarly = (episode: RecordedEpisode) => episode.isOver && periodOf(episode).toMs < fromMs;
-    const entries = episodes.filter((episode) => !isEarly(episode)).flatMap(({ entries }) => entries);
-    const early = episodes.filter(isEarly).map(gapOver);
-    const hidden = [...this.#hidden].map((episode) => ({ ...gapOver(episode), toMs: Infinity }));
-    const gaps = pruned(this.#joined([...this.#gaps, ...early, ...hidden]), entries);
+    const running: RecordedEpisode[] = [];
+    const hidden: TrimmedPeriod[] = [];
+    let size = 0;
+    for (const episode of this.#running)
+      if (size < this.#budget) {
+        running.push(episode);
+        size += episode.entries.length;
+      } else hidden.push({ ...gapOver(episode), toMs: Infinity });
+    const leftOut = this.#surplus(Math.max(this.#budget - size, this.#budget / 2));
+    for (const episode of this.#finished) if (periodOf(episode).toMs < fromMs) leftOut.add(episode);
+    const kept = [...running, ...[...this.#finished].filter((episode) => !leftOut.has(episode))];
+    const entries = kept.flatMap((episode) => episode.entries);
+    const gaps = pruned(this.#joined([...this.#gaps, ...Array.from(leftOut, gapOver), ...hidden]), entries);
     return { entries, lastSteps: gaps.flatMap(({ lastSteps }) => lastSteps), gaps };
   }
 
@@ -85,52 +90,41 @@ export class BoundedHistory {
     const middle = entries.slice(keptOpening, longestEpisode / 2 + keptOpening);
     const spared = lastStepsAmong(middle).slice(-keptOpening);
     episode.entries = [...entries.slice(0, keptOpening), ...spared, ...entries.slice(keptOpening + middle.length)];
-    if (episode.isKept) this.#size -= middle.length - spared.length;
-    this.#leaveOut([{ entries: middle }]);
+    this.#gaps.push(gapOver({ entries: middle }));
   }
 
-  /** Leaves out the oldest episodes. Those at a landmark may fill half of the budget. */
-  #trim(): void {
-    const goal = this.#budget * (1 - slack);
-    const episodes = Array.from(this.#kept, (episode) => {
+  /** @returns the oldest finished episodes, without which the rest fit the budget. Those at a landmark may fill half of it. */
+  #surplus(budget: number): Set<RecordedEpisode> {
+    const episodes = Array.from(this.#finished, (episode) => {
       const { fromMs, toMs } = periodOf(episode);
       return { episode, toMs, isAtLandmark: this.#landmarks.isNear(fromMs, toMs) };
     }).sort((a, b) => a.toMs - b.toMs);
-    const finished = episodes.filter(({ episode }) => episode.isOver);
-    let atLandmarks = finished.reduce((sum, each) => sum + (each.isAtLandmark ? each.episode.entries.length : 0), 0);
-    const leftOut: RecordedEpisode[] = [];
-    for (const { episode, isAtLandmark } of finished) {
-      if (this.#size <= goal) break;
-      if (isAtLandmark && atLandmarks <= this.#budget / 2) continue;
+    let size = sizeOf(this.#finished);
+    let atLandmarks = sizeOf(episodes.flatMap(({ episode, isAtLandmark }) => (isAtLandmark ? episode : [])));
+    const surplus = new Set<RecordedEpisode>();
+    for (const { episode, isAtLandmark } of episodes) {
+      if (size <= budget) break;
+      if (isAtLandmark && atLandmarks <= budget / 2) continue;
       if (isAtLandmark) atLandmarks -= episode.entries.length;
-      this.#remove(episode);
-      leftOut.push(episode);
+      size -= episode.entries.length;
+      surplus.add(episode);
     }
-    for (const { episode } of episodes.toReversed()) {
-      if (this.#size <= this.#budget * 1.5) break;
-      if (episode.isOver) continue;
-      this.#remove(episode);
-      this.#hidden.add(episode);
+    return surplus;
+  }
+
+  /** Its cost grows with what is kept, and so does the time until the next one. */
+  #trim(): void {
+    for (const episode of this.#surplus(this.#budget)) {
+      episode.isKept = false;
+      this.#finished.delete(episode);
+      this.#gaps.push(gapOver(episode));
     }
-    this.#leaveOut(leftOut);
-    this.#gaps = pruned(
-      this.#gaps,
-      [...this.#kept].flatMap(({ entries }) => entries),
-    );
-    this.#trimsAt = Math.max(this.#budget, this.#size + this.#budget * slack);
+    const kept = [...this.#running, ...this.#finished].flatMap(({ entries }) => entries);
+    this.#gaps = pruned(this.#joined(this.#gaps), kept);
+    this.#room = Math.max(this.#budget, kept.length);
   }
 
-  #remove(episode: RecordedEpisode): void {
-    episode.isKept = false;
-    this.#kept.delete(episode);
-    this.#size -= episode.entries.length;
-  }
-
-  #leaveOut(stretches: readonly Stretch[]): void {
-    this.#gaps = this.#joined([...this.#gaps, ...stretches.map(gapOver)]);
-  }
-
-  /** Joins the gaps that no landmark separates, which bounds their number. A gap only ever grows. */
+  /** Joins the gaps that no landmark separates, which bounds their number. */
   #joined(gaps: readonly TrimmedPeriod[]): TrimmedPeriod[] {
     const joined: TrimmedPeriod[] = [];
     for (const { fromMs, toMs, lastSteps } of gaps.toSorted((a, b) => (a.fromMs < b.fromMs ? -1 : 1))) {
@@ -138,38 +132,43 @@ export class BoundedHistory {
       const isApart = this.#landmarks.isBetween(last?.toMs ?? -Infinity, fromMs);
       if (last && !isApart) {
         last.toMs = Math.max(last.toMs, toMs);
-        last.lastSteps.push(...lastSteps);
+        for (const step of lastSteps) last.lastSteps.push(step);
       } else joined.push({ fromMs: isApart ? fromMs : -Infinity, toMs, lastSteps: [...lastSteps] });
     }
     return joined.map((gap) => ({ ...gap, lastSteps: lastStepsAmong(gap.lastSteps) }));
   }
 }
 
-function periodOf({ entries, endMs = -Infinity }: Stretch): HostPeriod {
-  const period = { fromMs: Infinity, toMs: endMs };
-  for (const { atMs } of entries) {
-    period.fromMs = Math.min(period.fromMs, atMs);
-    period.toMs = Math.max(period.toMs, atMs);
-  }
-  return period;
+function sizeOf(episodes: Iterable<RecordedEpisode>): number {
+  let size = 0;
+  for (const { entries } of episodes) size += entries.length;
+  return size;
 }
 
 /** A session needs no last step, because every entry that concerns it brings its whole history along. */
-function gapOver(stretch: Stretch): TrimmedPeriod {
-  return { ...periodOf(stretch), lastSteps: stretch.entries.filter(({ place }) => place?.machine !== 'session') };
+function gapOver(stretch: Pick<RecordedEpisode, 'entries' | 'endMs'>): TrimmedPeriod {
+  return {
+    ...periodOf(stretch),
+    lastSteps: stretch.entries.filter(({ place, body }) => place?.machine !== 'session' && body.kind === 'step'),
+  };
 }
 
 /** @returns each machine's last step, and the step at which it entered its last state, in order. */
 function lastStepsAmong(entries: readonly Entry[]): Entry[] {
-  const last = new Map<string, Entry>();
-  for (const entry of entries.toSorted((a, b) => a.id - b.id)) {
+  const last: Entry[] = [];
+  /** By slot: whether the step that entered the state has been found too. */
+  const isFound = new Map<string, boolean>();
+  for (const entry of entries.toSorted((a, b) => b.id - a.id)) {
     const { place, body } = entry;
-    if (!place || body.kind !== 'step') continue;
+    if (!place || body.kind !== 'step' || entry === last.at(-1)) continue;
     const slot = slotOf(place);
-    last.set(slot, entry);
-    if (body.from === null || topStateOf(body.from) !== topStateOf(body.to)) last.set(`${slot} entered`, entry);
+    const wasFound = isFound.get(slot);
+    if (wasFound) continue;
+    const enters = body.from === null || topStateOf(body.from) !== topStateOf(body.to);
+    if (enters || wasFound === undefined) last.push(entry);
+    isFound.set(slot, enters);
   }
-  return [...new Set(last.values())].sort((a, b) => a.id - b.id);
+  return last.reverse();
 }
 
 /** Forgets the machines that have no kept entry, apart from the latest few that aren't at rest at the end of a gap. */

@@ -4,7 +4,7 @@ import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
 import { service, type Entry, type MachinePlace } from './entry.ts';
 import type { AbandonedLine, TryLine } from './line.ts';
-import { beginThread, type Scribe, type Thread } from './machine-reader.ts';
+import type { Scribe, Thread } from './machine-reader.ts';
 
 export interface CallThread extends Thread {
   /** The latest step that emitted a message about the call, by the message's type and call. */
@@ -18,7 +18,10 @@ export interface CallThread extends Thread {
 /** A call is remembered for a moment after its end, while its outcome or cancellation passes through the other policies. */
 const mostFinished = 50;
 
-const rootOf = (call: string) => call.split('.', 1)[0]!;
+function rootOf(call: string): string {
+  const dot = call.indexOf('.');
+  return dot < 0 ? call : call.slice(0, dot);
+}
 
 export class Calls {
   readonly #scribe: Scribe;
@@ -39,7 +42,8 @@ export class Calls {
     const root = rootOf(call);
     const known = this.#running.get(root) ?? this.#finished.get(root);
     if (known) return known;
-    const thread = { ...beginThread(this.#scribe.histories.calls), causes: new Map(), tries: new Map() };
+    const history = this.#scribe.histories.calls;
+    const thread: CallThread = { history, episode: history.begin(), causes: new Map(), tries: new Map() };
     this.#running.set(root, thread);
     if (!isStart) this.finish(root);
     return thread;

@@ -1,6 +1,7 @@
 /** A record before it has its place in a trace. Its time is the host's, and its actor has no address yet. */
 
 import type { CastMember, TraceRecord } from '../record.ts';
+import type { HostPeriod } from './host-period.ts';
 import type { ProcessLife } from './process-life.ts';
 
 export type EntryBody = TraceRecord extends infer R
@@ -22,7 +23,7 @@ export interface MachinePlace extends CastMember {
   /** The history of its session, without which its own records can't be understood. */
   session?: RecordedEpisode | undefined;
   /** The path of the first lock that has used a session. Such a session appears only beside its locks. */
-  firstLock?: string;
+  firstLock?: string | undefined;
 }
 
 export interface Entry {
@@ -46,6 +47,15 @@ export interface RecordedEpisode {
   /** When it ended, if it has no entry for that because its process died. */
   endMs?: number;
   isKept: boolean;
+}
+
+export function periodOf({ entries, endMs = -Infinity }: Pick<RecordedEpisode, 'entries' | 'endMs'>): HostPeriod {
+  const period = { fromMs: Infinity, toMs: endMs };
+  for (const { atMs } of entries) {
+    period.fromMs = Math.min(period.fromMs, atMs);
+    period.toMs = Math.max(period.toMs, atMs);
+  }
+  return period;
 }
 
 export function slotOf({ process, name, key, index }: MachinePlace): string {

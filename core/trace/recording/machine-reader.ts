@@ -2,6 +2,7 @@
 
 import type { Entry, RecordedEpisode, MachinePlace, EntryBody } from './entry.ts';
 import type { Histories } from './histories.ts';
+import { Indexes } from './indexes.ts';
 import type { MachineLine, StepLine } from './line.ts';
 import type { SeenLocks } from './seen-locks.ts';
 import type { ProcessLife } from './process-life.ts';
@@ -44,7 +45,7 @@ export class Scribe {
   readonly locks: SeenLocks;
   readonly process: ProcessLife;
   /** The indexes in use, by participant and key. */
-  readonly #taken = new Map<string, Set<number>>();
+  readonly #taken = new Map<string, Indexes>();
 
   constructor(histories: Histories, locks: SeenLocks, process: ProcessLife) {
     this.histories = histories;
@@ -60,21 +61,21 @@ export class Scribe {
 
   writeStep(thread: Thread, place: MachinePlace, step: MachineStep, cause?: number): Entry {
     const { at, event, from, to, effects, set, cancelled } = step;
-    const body: EntryBody = { kind: 'step', event, from, to, effects, ...(set && { set }) };
+    const body: EntryBody = { kind: 'step', event, from, to, effects };
+    if (set) body.set = set;
     if (cancelled) body.cancelled = cancelled;
     return this.write(thread, at, place, body, cause);
   }
 
-  /** @returns the place with the lowest index that is free. */
+  /** @returns a place whose index is free. */
   take(place: Omit<MachinePlace, 'index' | 'process'>): MachinePlace {
     const [firstName] = this.process.participants.values();
     const name = place.name === firstName ? undefined : place.name;
     const group = `${name} ${place.key}`;
-    const taken = this.#taken.get(group) ?? new Set();
-    let index = 0;
-    while (taken.has(index)) index++;
-    this.#taken.set(group, taken.add(index));
-    return { ...place, name, process: this.process, index };
+    const taken = this.#taken.get(group) ?? new Indexes();
+    this.#taken.set(group, taken);
+    const { machine, input, key, session, firstLock } = place;
+    return { machine, input, key, session, firstLock, name, process: this.process, index: taken.take() };
   }
 
   isTaken({ name, key, index }: MachinePlace): boolean {
@@ -83,8 +84,9 @@ export class Scribe {
 
   vacate({ name, key, index }: MachinePlace): void {
     const group = `${name} ${key}`;
-    this.#taken.get(group)?.delete(index);
-    if (this.#taken.get(group)?.size === 0) this.#taken.delete(group);
+    const taken = this.#taken.get(group);
+    taken?.vacate(index);
+    if (taken?.isEmpty) this.#taken.delete(group);
   }
 }
 

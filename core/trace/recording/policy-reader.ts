@@ -25,9 +25,13 @@ export class PolicyReader implements MachineReader {
     this.declared = declared;
     this.#scribe = scribe;
     this.#calls = calls;
-    const key = JSON.stringify([machine, isShared ? stack : 0, policy, input]);
+    const key = JSON.stringify([machine, isShared ? stack : 0, policy, hashOf(JSON.stringify(input))]);
     this.#kind = { machine, input, name: undefined, key };
     this.#shared = isShared ? { ...this.#kind, process: scribe.process, index: 0 } : undefined;
+  }
+
+  get isShared(): boolean {
+    return this.#shared !== undefined;
   }
 
   get isAtRest(): boolean {
@@ -44,7 +48,7 @@ export class PolicyReader implements MachineReader {
     const place = this.#shared ?? (this.#place ??= this.#scribe.take({ ...this.#kind, name: thread?.name }));
     const cause = thread && (this.#calls.answer(thread, at, event) ?? thread.causes.get(keyOf(event)));
     thread?.causes.delete(keyOf(event));
-    const step = { ...line, event, effects };
+    const step = { at, event, from: line.from, to, effects, set: line.set, cancelled: line.cancelled };
     const entry = this.#scribe.writeStep(thread ?? briefThread(this.#scribe.histories.calls), place, step, cause?.id);
     for (const effect of effects) {
       const about = textOf(effect, 'call');
@@ -68,6 +72,13 @@ export class PolicyReader implements MachineReader {
     const call = textOf(message, 'call');
     return call === undefined ? message : { ...message, call: this.#calls.idOf(this.declared.stack, call) };
   }
+}
+
+/** Keeps a machine's key short, since it is looked up at every call. Source: the 32-bit FNV-1a hash. */
+function hashOf(text: string): number {
+  let hash = 0x81_1c_9d_c5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x1_00_01_93);
+  return hash >>> 0;
 }
 
 function keyOf(message: Typed): string {

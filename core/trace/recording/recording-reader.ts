@@ -11,15 +11,18 @@ import { PolicyReader } from './policy-reader.ts';
 import type { ProcessLife } from './process-life.ts';
 import { SessionReader } from './session-reader.ts';
 
-/** Beyond this number, the machines that have been at rest for longest are forgotten. */
-const mostMachines = 2000;
+/**
+ * Beyond these numbers, the machines that have been at rest for longest are forgotten. A burst of calls declares thousands of
+ * policies. A file has room for fewer than this, so none is forgotten that may take a step without being declared again.
+ */
+const mostAtRest = { policies: 15_000, others: 1000 };
 
 export class RecordingReader {
   readonly life: ProcessLife;
   readonly #scribe: Scribe;
   readonly #calls: Calls;
   readonly #machines = new Map<number | undefined, MachineReader>();
-  #forgetsAt = mostMachines;
+  #forgetsAt = 2 * mostAtRest.others;
   /**
    * After a gap: the machines that haven't been declared again yet. Those that won't be have come to rest in the gap. That doesn't
    * hold after a damaged line, because the process knows nothing of the damage and restates nothing.
@@ -68,12 +71,12 @@ export class RecordingReader {
     this.#calls.finishAll(atMs);
   }
 
-  /** A file declares every machine that it mentions, so the sessions and locks that are at rest can be forgotten. */
+  /** A file declares every machine that it mentions, so those at rest can be forgotten, unless all the calls of a stack share them. */
   #beginFile({ pid, thread, isPrompt }: ProcessLine): void {
     Object.assign(this.life, { pid, thread, isPrompt });
     if (this.#gap) this.#gap.isRestated = true;
     for (const [id, machine] of this.#machines)
-      if (machine.isAtRest && !(machine instanceof PolicyReader)) this.#machines.delete(id);
+      if (machine.isAtRest && !(machine instanceof PolicyReader && machine.isShared)) this.#machines.delete(id);
   }
 
   #step(line: StepLine): void {
@@ -162,10 +165,11 @@ export class RecordingReader {
   }
 
   #forgetOldest(): void {
-    for (const [id, machine] of this.#machines) {
-      if (this.#machines.size <= mostMachines / 2) break;
-      if (machine.isAtRest) this.#machines.delete(id);
-    }
-    this.#forgetsAt = this.#machines.size + mostMachines / 2;
+    const atRest = [...this.#machines].filter(([, { isAtRest }]) => isAtRest);
+    const policies = atRest.filter(([, machine]) => machine instanceof PolicyReader);
+    const others = atRest.filter(([, machine]) => !(machine instanceof PolicyReader));
+    for (const [id] of [...policies.slice(0, -mostAtRest.policies), ...others.slice(0, -mostAtRest.others)])
+      this.#machines.delete(id);
+    this.#forgetsAt = this.#machines.size + Math.max(mostAtRest.others, this.#machines.size / 4);
   }
 }
