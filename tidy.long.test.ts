@@ -101,8 +101,9 @@ const table: Record<string, Row> = {
     may: inCore('collections trace text scenario facts shapes words'),
     types: inCore('check'),
   },
+  'core/pictures/timeline/gate-bands.ts': { may: inCore('facts check'), types: inCore('timeline') },
   'core/pictures/timeline/lanes': {
-    may: inCore('collections trace machines text facts words timeline'),
+    may: inCore('collections trace machines text facts words timeline timeline/gate-bands.ts'),
     types: kernel,
   },
   'core/pictures/stage': { may: inCore('collections trace text facts'), types: inCore('timeline') },
@@ -130,7 +131,7 @@ const table: Record<string, Row> = {
   'core/pictures/debugger': { may: inCore('collections trace text facts words'), types: inCore('timeline stage') },
   'core/pictures/debugger/debugged-run.ts': { may: inCore('stage/read debugger'), types: inCore('timeline stage') },
   'core/pictures/recording': {
-    may: inCore('collections trace text facts check timeline stage sequence'),
+    may: inCore('collections trace text facts check timeline timeline/gate-bands.ts stage sequence'),
     types: ['core/machines'],
   },
   'core/pictures/machine-names.ts': { may: [], types: ['core/machines'] },
@@ -153,7 +154,7 @@ const table: Record<string, Row> = {
   'core/authoring/design/real': {
     may: inCore('collections trace machines kernel text scenario facts check sandbox design'),
   },
-  'core/incidents': { may: inCore('collections zk trace text painters') },
+  'core/incidents': { may: inCore('collections zk trace text facts check painters timeline/gate-bands.ts') },
   'core/incidents/archive': { may: [...inCore('zk incidents'), 'fflate', '@zip.js/zip.js'] },
 
   'core/authoring/language/parse': { may: inCore('text scenario'), types: ['core/machines'] },
@@ -228,7 +229,7 @@ const table: Record<string, Row> = {
   // Both Node and the element run it, and each passes in its own catalogue of lessons.
   'core/embedding/fence': {
     may: [
-      ...inCore('trace kernel text scenario painters recording language'),
+      ...inCore('trace kernel text scenario check painters recording language'),
       ...stages('parse judge unjudged-run.ts index.ts'),
       'lessons/kit',
       'lessons/extras',

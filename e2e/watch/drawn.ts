@@ -1,9 +1,10 @@
 /** What the pictures of a recording show, on the host's clock. */
+import { stranger } from '../../core/analysis/check/gate-story.ts';
 import { recordingOf } from '../../core/analysis/facts/recording.ts';
 import type { TryOutcome } from '../../core/analysis/facts/recording/calls.ts';
 import type { Interval } from '../../core/analysis/facts/steps.ts';
 import { usesLock } from '../../core/pictures/recording/standing.ts';
-import { partyIds, stranger } from '../../core/pictures/recording/wording.ts';
+import { partyIds } from '../../core/pictures/recording/wording.ts';
 import type { Lane, Span, Timeline } from '../../core/pictures/timeline/timeline.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
@@ -22,7 +23,7 @@ export type NameOf = (shown: string | undefined) => string;
 
 export function drawnOf(trace: Trace, nameOf: NameOf): Drawn[] {
   const { zeroMs } = trace.header.recording!;
-  const { processes, holdings, expiries, overlaps, falseBeliefs } = recordingOf(trace);
+  const { processes, holdings, expiries, account } = recordingOf(trace);
   const instant = (kind: string, what: string, atMs: number): Drawn => ({ kind, what, fromMs: zeroMs + atMs });
   const period = (kind: string, what: string, { fromMs, toMs }: Interval): Drawn => ({
     ...instant(kind, what, fromMs),
@@ -30,9 +31,9 @@ export function drawnOf(trace: Trace, nameOf: NameOf): Drawn[] {
   });
   return [
     ...holdings.map((holding) => period('holder', nameOf(holding.who), holding)),
-    ...falseBeliefs.map((belief) => period('false belief', nameOf(belief.who), belief)),
+    ...account.falseBeliefs.map((belief) => period('false belief', nameOf(belief.who), belief)),
     ...expiries.map(({ who, session, atMs }) => instant('expiry', `${nameOf(who)} ${session}`, atMs)),
-    ...overlaps.map((overlap) => period('overlap', overlap.between.map(nameOf).sort().join(' and '), overlap)),
+    ...account.excesses.map((excess) => period('overlap', 'too many', excess)),
     ...processes.flatMap(({ name: shown, beliefs, tries, breakers, freezes, absences }) => {
       const name = nameOf(shown);
       return [
@@ -51,7 +52,7 @@ export function drawnOf(trace: Trace, nameOf: NameOf): Drawn[] {
 }
 
 /** The kinds that `drawnInLanes` reads. */
-export const laneKinds: readonly string[] = ['holder', 'belief', 'false belief', 'overlap', 'breaker'];
+export const laneKinds: readonly string[] = ['holder', 'belief', 'false belief', 'band', 'breaker'];
 
 /** The same once more, from the spans of the timeline, in case they stray from the facts. */
 export function drawnInLanes({ lanes, bands }: Timeline, trace: Trace, nameOf: NameOf): Drawn[] {
@@ -77,10 +78,7 @@ export function drawnInLanes({ lanes, bands }: Timeline, trace: Trace, nameOf: N
       ...joined(held.filter(({ wrong }) => wrong)).map((span) => period('false belief', name, span)),
     ];
   };
-  return [
-    ...lanes.flatMap(inLane),
-    ...bands.map((band) => period('overlap', band.between.map(nameOf).sort().join(' and '), band)),
-  ];
+  return [...lanes.flatMap(inLane), ...bands.map((band) => period('band', nameOf(band.between[0]), band))];
 }
 
 /** A span is split where its look changes, as when its process freezes. */

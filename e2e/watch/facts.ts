@@ -1,5 +1,5 @@
 /** What the picture of one lock has to show, computed from the server's records and the processes' own logs. */
-import { noticeableMs } from '../../core/analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../core/analysis/facts/beliefs.ts';
 import { beatMs } from '../../core/trace/recording/line.ts';
 import type { Fact } from './match.ts';
 import { jobsOf, sessionTimeoutMs, tryTimeoutMs } from './plan.ts';
@@ -102,23 +102,21 @@ function successWithin({ style, log }: Life, begun: LogEntry, ended: LogEntry | 
   return meanwhile.find(({ job, outcome }) => job === begun.job && outcome === 'succeeded');
 }
 
+/** Overlaps that touch are one excess, which begins with the first of them and ends with the last. */
 function overlapsOf(beliefs: readonly Period[]): Fact[] {
-  return beliefs.flatMap((a, at) =>
-    beliefs.slice(at + 1).flatMap((b): Fact[] => {
+  const pairs = beliefs.flatMap((a, at) =>
+    beliefs.slice(at + 1).flatMap((b) => {
       const [from, to] = [later(a.from, b.from), earlier(a.to, b.to)];
       if (a.who === b.who || to[1] <= from[0]) return [];
-      const isCertain = a.is === 'certain' && b.is === 'certain' && to[0] - from[1] > noticeableMs;
-      return [
-        {
-          kind: 'overlap',
-          what: [[a.who, b.who].sort().join(' and ')],
-          from,
-          to,
-          is: isCertain ? 'certain' : 'possible',
-        },
-      ];
+      return { from, to, isCertain: a.is === 'certain' && b.is === 'certain' && to[0] - from[1] > noticeableMs };
     }),
   );
+  return pairs.map(({ from, to, isCertain }): Fact => {
+    const touching = pairs.filter((other) => other.from[0] <= to[1] && from[0] <= other.to[1]);
+    const isFirst = touching.every((other) => other.from === from || other.from[0] > from[1]);
+    const end: Bracket = [to[0], Math.max(...touching.map((other) => other.to[1]))];
+    return { kind: 'overlap', what: ['too many'], from, to: end, is: isCertain && isFirst ? 'certain' : 'possible' };
+  });
 }
 
 /** A belief rests on its process's latest holding, and is false from the end of that. */

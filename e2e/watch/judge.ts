@@ -61,7 +61,10 @@ export function judge(trace: Trace, truth: Truth, path: string, isLive: boolean)
   const offAxis = holes.some(({ isTrimmed }) => isTrimmed)
     ? margins.map((during) => ({ kinds: laneKinds, who: undefined, during, isTrimmed: true }))
     : [];
-  const onAxis = facts.filter(({ kind }) => laneKinds.includes(kind)).flatMap((fact) => cutBy(offAxis, fact));
+  const bands = facts.filter(({ kind }) => kind === 'false belief').map((fact) => ({ ...fact, kind: 'band' }));
+  const onAxis = [...facts, ...bands]
+    .filter(({ kind }) => laneKinds.includes(kind))
+    .flatMap((fact) => cutBy(offAxis, fact));
   const inLanes = match(drawnInLanes(figure, trace, nameOf), onAxis);
 
   const time = (ms: number | undefined): string => (ms === undefined ? '' : (ms - zeroMs).toFixed(1));
@@ -103,7 +106,8 @@ interface Hole {
 function cutBy(holes: readonly Hole[], fact: Fact): Fact[] {
   const whole: Bracket = [fact.from[0], (fact.to ?? fact.from)[1]];
   const cuts = holes.filter(({ kinds, who, during }) => {
-    const isConcerned = kinds.includes(fact.kind) && (who === undefined || fact.what[0]!.includes(who));
+    const isConcerned =
+      kinds.includes(fact.kind) && (who === undefined || fact.kind === 'overlap' || fact.what[0]!.includes(who));
     return isConcerned && during[0] <= whole[1] && whole[0] <= during[1];
   });
   if (cuts.length === 0) return [fact];

@@ -1,7 +1,7 @@
 /** What the story quotes from a run. */
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { leasesOf } from '../../core/analysis/facts/holdings.ts';
-import { beliefsOf } from '../../core/analysis/facts/overlaps.ts';
+import { beliefsOf } from '../../core/analysis/facts/beliefs.ts';
 import { type Step, stepsWith } from '../../core/analysis/facts/steps.ts';
 import { writesOf } from '../../core/analysis/facts/writes.ts';
 import type { Trace } from '../../core/trace/record.ts';

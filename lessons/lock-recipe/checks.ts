@@ -1,6 +1,7 @@
 import { harmAt } from '../../core/analysis/check/harm.ts';
 import { wokenAtOnce } from '../../core/analysis/check/herd.ts';
-import { findOverlaps, beliefsOf } from '../../core/analysis/facts/overlaps.ts';
+import { beliefsOf } from '../../core/analysis/facts/beliefs.ts';
+import { excessesOf } from '../../core/analysis/facts/gate/account.ts';
 import { openPlaces, placesOf, type QueueEntry } from '../../core/analysis/facts/lock-queue.ts';
 import { writesOf } from '../../core/analysis/facts/writes.ts';
 import { isComplete, type Step, stepsInto, stepsOf, effectsIn } from '../../core/analysis/facts/steps.ts';
@@ -78,7 +79,7 @@ export function whyLucky(trace: Trace): string | undefined {
     const entry = stepsInto(trace, `${name}/lock`, 'held')[0];
     return acquired && ahead && !ahead.acquired && entry?.event.type === 'notified' && isAbandoned(ahead, entry);
   });
-  if (findOverlaps(beliefsOf(trace, 'lock')).length > 0) return 'two hold the lock at once, but no sale is lost';
+  if (excessesOf(beliefsOf(trace, 'lock')).length > 0) return 'two hold the lock at once, but no sale is lost';
   return unchecked && `${who(unchecked.who)} goes in without looking, and nobody happens to be ahead`;
 }
 

@@ -3,7 +3,7 @@ import type { Band } from '../../core/pictures/timeline/timeline.ts';
 import type { BandOf } from '../../core/pictures/timeline/run-view.ts';
 import { faultIntervals } from '../../core/analysis/facts/faults.ts';
 import { listingsOf } from '../../core/analysis/facts/holdings.ts';
-import { noticeableMs } from '../../core/analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../core/analysis/facts/beliefs.ts';
 import { effectsIn, stepsOf } from '../../core/analysis/facts/steps.ts';
 import { entry, registration } from '../../core/pictures/timeline/lanes/session.ts';
 

@@ -1,7 +1,7 @@
 import { oncePerTrace, type Interval, type Step } from '../../core/analysis/facts/steps.ts';
 import { faultRecordsOf, killed } from '../../core/analysis/facts/faults.ts';
 import { type Holding, leasesOf } from '../../core/analysis/facts/holdings.ts';
-import { beliefsOf } from '../../core/analysis/facts/overlaps.ts';
+import { beliefsOf } from '../../core/analysis/facts/beliefs.ts';
 import { type ResourceWrite, writesOf } from '../../core/analysis/facts/writes.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { inWords } from '../kit/outcome/note.ts';

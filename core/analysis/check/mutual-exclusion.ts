@@ -1,5 +1,6 @@
 import { type Check, holdsSoFar, didNotHappen } from './verdict.ts';
-import { findOverlaps, beliefsOf, lengthIn } from '../facts/overlaps.ts';
+import { beliefsOf, lengthIn } from '../facts/beliefs.ts';
+import { excessesOf } from '../facts/gate/account.ts';
 import type { Trace } from '../../trace/record.ts';
 import { termsIn, type Leadership } from '../facts/holdings.ts';
 import { stepsWith } from '../facts/steps.ts';
@@ -7,7 +8,7 @@ import { stepsWith } from '../facts/steps.ts';
 /** Never do more than `permits` clients believe at the same time that they hold the lock. */
 export function mutualExclusion(permits = 1): Check {
   return (trace) => {
-    const [first] = findOverlaps(beliefsOf(trace, 'lock'), permits);
+    const [first] = excessesOf(beliefsOf(trace, 'lock'), permits);
     if (!first) return holdsSoFar(trace, { expected: permits });
     const [others, last] = [first.beliefs.slice(0, -1).map(({ who }) => who), first.beliefs.at(-1)!];
     const believe = others.length === 1 ? 'believes it holds' : 'believe they hold';
@@ -24,7 +25,7 @@ export function mutualExclusion(permits = 1): Check {
  */
 export function beliefsApart(machine: string): Check {
   return (trace) => {
-    const overlaps = findOverlaps(beliefsOf(trace, machine));
+    const overlaps = excessesOf(beliefsOf(trace, machine));
     const totalMs = overlaps.reduce((sum, overlap) => sum + lengthIn(trace, overlap), 0);
     const found = { measured: Math.round(totalMs * 1000) / 1000, expected: 0, unit: 'ms' };
     const [earlier, later] = overlaps[0]?.beliefs ?? [];

@@ -3,10 +3,12 @@ import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatFirst } from '../../text/sentence.ts';
 import { type Gap, holdsUnless, type Verdict } from '../../text/verdict.ts';
+import { longestOf, worstOf } from '../facts/gate/account.ts';
 import type { RecordingFacts } from '../facts/recording.ts';
 import type { GapPeriod } from '../facts/recording/gaps.ts';
 import { covers, type RecordedPeriod } from '../facts/recording/periods.ts';
 import type { BeliefPeriod } from '../facts/recording/process.ts';
+import { permitOf, tellExcess, tellFalseBelief } from './gate-story.ts';
 
 export interface RecordingClaim {
   id: 'one-holder' | 'true-beliefs' | 'calls-succeed' | 'other-locks' | 'something-recorded';
@@ -18,16 +20,17 @@ export function claimsOfRecording(facts: RecordingFacts): RecordingClaim[] {
   const { lock, isObserved, processes } = facts;
   const claims: RecordingClaim[] = [];
   if (lock) {
-    const { path, permits, isElection } = lock;
+    const { permits, kind } = lock;
+    const holds = `${kind === 'election' ? 'leads' : 'holds'} ${permitOf(lock)}`;
     const statement =
       permits > 1
-        ? `at most ${permits} recorded processes at a time believe that they hold ${path}`
-        : `at most one recorded process at a time believes that it ${isElection ? 'leads' : 'holds'} ${path}`;
+        ? `at most ${permits} recorded processes at a time believe that they hold ${permitOf(lock)}`
+        : `at most one recorded process at a time believes that it ${holds}`;
     claims.push({ id: 'one-holder', statement, verdict: oneHolder(facts) });
-    if (isObserved)
+    if (isObserved || facts.account.falseBeliefs.length > 0)
       claims.push({
         id: 'true-beliefs',
-        statement: `no process believes that it ${isElection ? 'leads' : 'holds'} ${path} after its znode is gone`,
+        statement: `no process believes that it ${holds} after its znode is gone`,
         verdict: trueBeliefs(facts),
       });
   }
@@ -44,25 +47,14 @@ export function claimsOfRecording(facts: RecordingFacts): RecordingClaim[] {
   ];
 }
 
-function whenOf({ fromMs, toMs, toSeq, isTornFrom, isTornTo }: RecordedPeriod): string {
-  const isPartial = toSeq === Infinity || isTornFrom || isTornTo;
-  return `for ${isPartial ? 'at least ' : ''}${formatDuration(toMs - fromMs)} from ${formatDuration(fromMs)} on`;
-}
-
-function longestOf<Period extends RecordedPeriod>(periods: readonly Period[]): Period | undefined {
-  return periods.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))[0];
+function othersOf({ length }: readonly unknown[], what: string): string {
+  return length > 1 ? ` The recording has ${formatCount(length)} such ${what}.` : '';
 }
 
 function oneHolder(facts: RecordingFacts): Verdict {
-  const { overlaps, processes, lock } = facts;
-  const overlap = longestOf(overlaps);
-  if (overlap) {
-    const [first, second] = overlap.between;
-    const both = first === second ? `Two parts of ${first}` : `${first} and ${second}`;
-    const others = overlaps.length > 1 ? ` The recording has ${formatCount(overlaps.length)} such overlaps.` : '';
-    const says = `${both} both claimed ${lock!.path} ${whenOf(overlap)}.${causeOf(facts, first, overlap)}${others}`;
-    return { status: 'broken', says };
-  }
+  const { account, processes, lock } = facts;
+  const excess = longestOf(account.excesses);
+  if (excess) return { status: 'broken', says: tellExcess(account, excess) + othersOf(account.excesses, 'overlaps') };
   const beliefs = processes.flatMap((process) => process.beliefs);
   const held = beliefs.filter(({ state }) => state === 'holding');
   // The one ahead may have been a client that isn't recorded, so another recorded lock must have been in the line, too.
@@ -90,10 +82,12 @@ function outlastingDeaths({ processes }: RecordingFacts): BeliefPeriod[] {
 }
 
 function trueBeliefs(facts: RecordingFacts): Verdict {
-  const lapse = longestOf(facts.falseBeliefs);
-  if (lapse) {
-    const says = `${lapse.who} believed that it ${facts.lock!.isElection ? 'led' : 'held'} ${facts.lock!.path} without its znode, ${whenOf(lapse)}.`;
-    return { status: 'broken', says: says + causeOf(facts, lapse.who!, lapse) };
+  const { account } = facts;
+  const worst = worstOf(account.falseBeliefs);
+  if (worst) {
+    const when = ` The belief was false from ${formatDuration(worst.fromMs)} on.`;
+    const rest = causeOf(facts, worst.who, worst) + when + othersOf(account.falseBeliefs, 'false beliefs');
+    return { status: 'broken', says: tellFalseBelief(account, worst) + rest };
   }
   const held = facts.processes.flatMap(({ beliefs }) => beliefs.filter(({ state }) => state === 'holding'));
   const seen = new Set(facts.znodes.map(({ path }) => path));

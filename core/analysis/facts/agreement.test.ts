@@ -7,7 +7,8 @@ import type { Check } from '../check/verdict.ts';
 import { writesInOrder } from '../check/writes-in-order.ts';
 import { run } from '../../authoring/language/index.ts';
 import { headlineOf } from '../../authoring/language/judge/verdict.ts';
-import { beliefsOf, findOverlaps } from './overlaps.ts';
+import { beliefsOf } from './beliefs.ts';
+import { excessesOf } from './gate/account.ts';
 import { stepsOf } from './steps.ts';
 import { isLate, writesOf } from './writes.ts';
 import { grantsOf } from './holdings.ts';
@@ -24,7 +25,7 @@ describe.each([
   const citedMs = (check: Check) => trace.records[check(trace).records![0]!]!.atMs;
 
   test('all see the same overlap', () => {
-    const [overlap, ...more] = findOverlaps(beliefsOf(trace, 'lock'));
+    const [overlap, ...more] = excessesOf(beliefsOf(trace, 'lock'));
     const { fromMs, toMs } = overlap!;
     expect(stepsOf(trace, 'bo/lock').find(({ seq }) => seq === overlap!.beliefs[1]!.seq)!.to).toMatch(heldState);
     expect([overlap!.beliefs.map(({ who }) => who), more]).toEqual([['ana', 'bo'], []]);

@@ -7,10 +7,17 @@ import { groupBy } from '../../collections/group-by.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Trace } from '../../trace/record.ts';
+import { accountOf, type Gate, type GateAccount } from './gate/account.ts';
 import { faultPeriodsOf } from './recording/fault-periods.ts';
 import { type GapPeriod, gapsIn } from './recording/gaps.ts';
-import { contendersOf, doubleClaimsOf, falseBeliefsOf, ownersIn, turnsOf } from './recording/lock.ts';
-import type { DoubleClaim, RecordedExpiry, ZnodePeriod } from './recording/lock.ts';
+import {
+  contendersOf,
+  evidenceOf,
+  ownersIn,
+  type RecordedExpiry,
+  turnsOf,
+  type ZnodePeriod,
+} from './recording/lock.ts';
 import type { RecordedMachine } from './recording/machines.ts';
 import { outside, periodBetween, type RecordPlace } from './recording/periods.ts';
 import { processOf, type RecordedProcess } from './recording/process.ts';
@@ -25,16 +32,15 @@ export interface RecordingFacts {
   /** In the order of their names. */
   processes: RecordedProcess[];
   /** The lock that is shown, if a process has used one. */
-  lock: { path: string; permits: number; isElection: boolean } | undefined;
-  /** Without an observer, the next four lists are empty. */
+  lock: (Gate & { permits: number }) | undefined;
+  /** Without an observer, the next three lists are empty. */
   isObserved: boolean;
   znodes: ZnodePeriod[];
   /** Who held the lock according to the server. */
   holdings: ZnodePeriod[];
   expiries: RecordedExpiry[];
-  /** When a process believed that it held the lock, although its znode was gone. */
-  falseBeliefs: ZnodePeriod[];
-  overlaps: DoubleClaim[];
+  /** Who was wrong about the lock. Without a lock, it has nothing. */
+  account: GateAccount;
   /** In order. If the history was trimmed, the first stands for everything before its start. */
   gaps: GapPeriod[];
   /** Those that hide what happened on the server. */
@@ -81,20 +87,23 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
     owners,
     end,
   );
+  const kind = isElection ? 'election' : permits > 1 ? 'semaphore' : 'lock';
+  const gate = { path: recording?.lock ?? '', kind, permits } as const;
+  const isObserved = recording?.isObserved ?? false;
+  const server = isObserved ? { znodes, gaps: serverGaps } : undefined;
   return {
     start,
     end,
     isTrimmed,
     processes,
-    lock: recording?.lock === undefined ? undefined : { path: recording.lock, permits, isElection },
-    isObserved: recording?.isObserved ?? false,
+    lock: recording?.lock === undefined ? undefined : gate,
+    isObserved,
     znodes: outside(znodes, serverGaps),
     holdings: outside(turnsOf(znodes, permits), serverGaps),
     expiries: recordsOfKind(trace, 'session')
       .filter(({ change, seq }) => change === 'expired' && seq > start.seq)
       .map(({ atMs, seq, session }) => ({ atMs, seq, session, who: owners.get(session) })),
-    falseBeliefs: falseBeliefsOf(processes, znodes),
-    overlaps: doubleClaimsOf(processes, permits),
+    account: accountOf(evidenceOf(gate, { processes, steps, server })),
     gaps,
     serverGaps,
   };

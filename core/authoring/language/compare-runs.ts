@@ -1,7 +1,8 @@
 /** Compares a text's run on a real ZooKeeper with its simulation. */
 import { compareRuns, type Answer, type Comparison, type KeyEvent } from '../../analysis/check/comparison.ts';
 import { unobservedIn } from '../../analysis/facts/observed.ts';
-import { beliefsOf, findOverlaps, lengthIn, noticeableMs } from '../../analysis/facts/overlaps.ts';
+import { beliefsOf, lengthIn, noticeableMs } from '../../analysis/facts/beliefs.ts';
+import { excessesOf } from '../../analysis/facts/gate/account.ts';
 import type { RunView } from '../../pictures/timeline/run-view.ts';
 import { counted } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
@@ -87,7 +88,7 @@ function resignationsIn({ trace, nameOf }: RunView, { holds, believer }: Setup):
 
 function overlapsIn({ trace, nameOf }: RunView, { holds, believer, permits, paths = [] }: Setup): KeyEvent[] {
   if (holds === undefined || holds === 'registrar' || paths.length > 1) return [];
-  return findOverlaps(beliefsOf(trace, believer ?? holds), permits)
+  return excessesOf(beliefsOf(trace, believer ?? holds), permits)
     .filter((overlap) => lengthIn(trace, overlap) >= noticeableMs)
     .map(({ fromMs, beliefs }) => {
       const names = formatList(beliefs.map(({ who }) => nameOf(who)).sort());

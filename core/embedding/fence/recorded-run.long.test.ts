@@ -82,9 +82,9 @@ async function verdictsOf(trace: Trace): Promise<Record<string, string | number>
 }
 
 describe('a holder that freezes', () => {
-  test('the timeline names the freeze, the expiry and both claims', () => {
+  test('the timeline names the freeze, the expiry and the false belief', () => {
     const picture = pictureOf(freeze, 'timeline');
-    for (const words of ['frozen for 7.6 s', 'billing-1’s session expires', 'both claim it for 2.8 s'])
+    for (const words of ['frozen for 7.6 s', 'billing-1’s session expires', 'billing-1 is wrong for 3.6 s'])
       expect(picture).toContain(words);
     expect(spansOf(freeze, '/zookeeper').slice(1, 4)).toEqual([
       ['held by billing-1', 1.1, 5.5],
@@ -111,7 +111,7 @@ describe('a holder that freezes', () => {
     expect(first).toMatch(/^billing-1: frozen; believes: I hold the lock, which is false/);
     expect(second).toMatch(/^billing-2: believes: I hold the lock; try 1 of 4/);
     expect(pictureOf(freeze, 'stage')).toContain('session: expired');
-    expect(pictureOf(freeze, 'messages')).toContain('billing-1 and billing-2 both claim the lock');
+    expect(pictureOf(freeze, 'messages')).toContain('still claims the lock');
     expect(mermaidOf(resolveRun({ trace: freeze }), { view: 'messages' })).toContain('session expires');
   });
 
@@ -131,7 +131,7 @@ describe('a holder that freezes', () => {
     expect(links.map(({ caption }) => caption)).toEqual([
       'billing-1 freezes.',
       'ZooKeeper expires billing-1’s session and deletes its znode, so billing-1 no longer holds the lock. billing-1 doesn’t know that.',
-      'billing-2 takes the lock. billing-1 and billing-2 both believe that they hold the lock.',
+      'billing-2 takes the lock. billing-1 and billing-2 claim /billing at the same time, and billing-1 is wrong.',
     ]);
   });
 
@@ -145,7 +145,7 @@ describe('a holder that freezes', () => {
     );
   });
 
-  test('without an observer, both claims show, and nothing claims to know the server', () => {
+  test('without an observer, the next holder shows who was wrong, and nothing claims to know the server', () => {
     const header = { ...freeze.header, recording: { ...freeze.header.recording!, isObserved: false } };
     const blind = traceOf(
       header,
@@ -154,9 +154,9 @@ describe('a holder that freezes', () => {
     const all = [...['timeline', 'stage', 'messages'].map((view) => pictureOf(blind, view)), ...stepsOf(blind)].join(
       ' ',
     );
-    expect(all).toContain('both claim it for 2.8 s');
+    expect(all).toContain('billing-1 wrongly believed for at least 3.6 s that it held /billing.');
     expect(all).toContain('ZooKeeper not observed');
-    expect(all).not.toMatch(/held by|expire|thinks it still|lock-0/);
+    expect(all).not.toMatch(/held by|session expires|lock-0/);
   });
 
   test('the strip has all ten lanes, or says how many it leaves out', () => {
@@ -190,7 +190,8 @@ test('nothing is drawn or told inside a gap, and a state doesn’t outlast it', 
     expect(spansOf(gapped, lane).filter(([, fromS, toS]) => fromS < 9.3 && toS > 6.3)).toEqual([
       ['not recorded', 6.3, 9],
     ]);
-  expect(debuggedRecording(gapped).figure.bands[0]).toMatchObject({ toMs: 6300, label: 'both are seen to claim it' });
+  // The gap hides nothing of the process that was wrong.
+  expect(debuggedRecording(gapped).figure.bands).toEqual(debuggedRecording(freeze).figure.bands);
   expect(describeStage(debuggedRecording(gapped).stage, instantAt(7000))).toContain('billing-2: unknown: a gap.');
   expect(stepsOf(gapped).join(' ')).toContain(
     'billing-2 couldn’t write its records, so nothing is known about it for the next 2.7 s.',

@@ -1,4 +1,5 @@
 /** The cards of a recording's stage. Each process has its own, unless there are too many. */
+import type { GateWords } from '../../analysis/check/gate-story.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import type { RecordedTry } from '../../analysis/facts/recording/calls.ts';
 import { gapsFor } from '../../analysis/facts/recording/gaps.ts';
@@ -9,7 +10,7 @@ import { type Instant, type Track, valueAt } from '../stage/track.ts';
 import type { Narrative } from './narrative.ts';
 import { runsMachine, type Standing, usesLock } from './standing.ts';
 import { activeOf, computed } from './tracks.ts';
-import { beliefStatus, type LockWords, partyIds, sessionStatuses } from './wording.ts';
+import { beliefStatus, partyIds, sessionStatuses } from './wording.ts';
 
 /** More cards than this wouldn't have room for their names on a phone. */
 const mostCards = 4;
@@ -26,12 +27,14 @@ export function cardsOf(narrative: Narrative): CardBox[] {
   ];
 }
 
-/** Those who claimed the lock together come first, and then those who were hit by a fault, the latest first. */
-function troubleIn({ overlaps, expiries, end }: RecordingFacts): (process: RecordedProcess) => number {
+/** Ranks those who were wrong about the lock first, then those who claimed it with them, and then those who were hit by a fault. */
+function troubleIn({ account, expiries, end }: RecordingFacts): (process: RecordedProcess) => number {
   return ({ name, freezes, absences }) => {
-    const claimMs = overlaps.findLast(({ between }) => between.includes(name))?.fromMs;
+    const wrongMs = account.falseBeliefs.findLast(({ who }) => who === name)?.fromMs;
+    const claimMs = account.excesses.findLast(({ beliefs }) => beliefs.some(({ who }) => who === name))?.fromMs;
     const faults = [...freezes, ...absences.filter(({ how }) => how === 'killed')].map(({ fromMs }) => fromMs);
     const expiryMs = expiries.findLast(({ who }) => who === name)?.atMs;
+    if (wrongMs !== undefined) return 3 * end.atMs + wrongMs;
     if (claimMs !== undefined) return 2 * end.atMs + claimMs;
     return expiryMs === undefined ? Math.max(-1, ...faults) : end.atMs + expiryMs;
   };
@@ -124,15 +127,16 @@ function statusOf({ facts, standings, words }: Narrative, process: RecordedProce
 
 const unknown: Status = { text: 'unknown: a gap', short: 'unknown', tone: 'doubtful' };
 
-function lockStatus(standing: Standing, words: LockWords): Status | undefined {
+function lockStatus(standing: Standing, words: GateWords): Status | undefined {
   const { condition, belief, isFalse, isContested, isUnrecorded } = standing;
   if (condition === 'killed') return { text: 'was killed', tone: 'done' };
   if (condition === 'exited') return { text: 'has exited', tone: 'done' };
   if (isUnrecorded) return unknown;
   if (belief !== 'holding') return belief && beliefStatus(belief, words);
-  const short = words.belief.length > 14 ? 'I hold it' : words.belief;
+  const claim = `I ${words.holds.replace(/s\b/, '')}`;
+  const short = claim.length > 14 ? 'I hold it' : claim;
   const tone = isFalse || isContested ? 'waits' : 'holds';
-  return { text: `believes: ${words.belief}`, short, belief: words.belief, tone, ...(isFalse && { isFalse }) };
+  return { text: `believes: ${claim}`, short, belief: claim, tone, ...(isFalse && { isFalse }) };
 }
 
 /** A dial for a process that makes one call at a time, or else a dot for each call. */

@@ -1,4 +1,5 @@
 /** What all pictures of a recording are made from. */
+import { type GateWords, stranger } from '../../analysis/check/gate-story.ts';
 import { claimsOfRecording, type RecordingClaim } from '../../analysis/check/recording-claims.ts';
 import { type RecordingFacts, recordingOf } from '../../analysis/facts/recording.ts';
 import type { RecordedProcess } from '../../analysis/facts/recording/process.ts';
@@ -9,14 +10,14 @@ import { type Instant, type Track, valueAt } from '../stage/track.ts';
 import { passagesOf, type RecordedPassage } from './passages.ts';
 import { letGoOf, type Standing, standingsOf } from './standing.ts';
 import { tellRecording } from './tell-recording.ts';
-import { beliefStatus, type LockWords, lockWordsOf, stranger } from './wording.ts';
+import { beliefStatus, lockWordsOf } from './wording.ts';
 
 export interface Narrative {
   trace: Trace;
   facts: RecordingFacts;
   /** The programs are still running, so the recording ends at the present. */
   isLive: boolean;
-  words: LockWords;
+  words: GateWords;
   standings: ReadonlyMap<RecordedProcess, Track<Standing>>;
   passages: RecordedPassage[];
   claims: RecordingClaim[];
@@ -46,7 +47,7 @@ export function openingOf({ facts, isLive }: Narrative): string {
   const names = processes.map(({ name }) => name);
   const who = names.length > mostNames ? formatFirst(names, mostNames) : formatList(names);
   return [
-    `This is a recording of ${who}${lock ? `, at the ${lock.isElection ? 'election' : 'lock'} ${lock.path}` : ''}.`,
+    `This is a recording of ${who}${lock ? `, at the ${lock.kind} ${lock.path}` : ''}.`,
     facts.isTrimmed && `What happened before ${formatDuration(start.atMs)} is left out.`,
     lock && !isObserved && 'The server isn’t observed, so the pictures show only what each process believes.',
   ]
@@ -88,7 +89,7 @@ function inPlural(state: string): string {
   );
 }
 
-function stateAt({ calls }: RecordedProcess, standing: Standing, end: Instant, words: LockWords): string {
+function stateAt({ calls }: RecordedProcess, standing: Standing, end: Instant, words: GateWords): string {
   const { condition, belief, isFalse, isUnrecorded, session } = standing;
   if (condition === 'killed' || condition === 'exited') return condition === 'killed' ? 'is dead' : 'has exited';
   if (isUnrecorded) return 'is in an unknown state';

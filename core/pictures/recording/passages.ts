@@ -1,10 +1,10 @@
 /** Groups a recording's happenings into the steps of its narration. */
+import type { GateWords } from '../../analysis/check/gate-story.ts';
 import { groupBy } from '../../collections/group-by.ts';
 import { counted, formatCount } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import type { Instant } from '../stage/track.ts';
 import type { Happening, RoutineKind } from './happening.ts';
-import type { LockWords } from './wording.ts';
 
 /** It stands at its last happening. */
 export interface RecordedPassage extends Instant {
@@ -20,7 +20,7 @@ const windowMs = 1000;
 const mostTold = 20;
 const mostNamed = 4;
 
-export function passagesOf(happenings: readonly Happening[], words: LockWords): RecordedPassage[] {
+export function passagesOf(happenings: readonly Happening[], words: GateWords): RecordedPassage[] {
   const runs: Happening[][] = [];
   for (const happening of happenings) {
     const last = runs.at(-1)?.at(-1);
@@ -46,7 +46,7 @@ export function passagesOf(happenings: readonly Happening[], words: LockWords): 
 
 const windowOf = ({ atMs }: Instant): number => Math.floor(atMs / windowMs);
 
-function countingText(happenings: readonly Happening[], words: LockWords): string {
+function countingText(happenings: readonly Happening[], words: GateWords): string {
   const byProcess = [...groupBy(happenings, ({ who }) => who)].filter(([who]) => !who.startsWith('/'));
   const groups =
     byProcess.length > mostNamed ? [[`the group of ${byProcess.length} processes`, happenings] as const] : byProcess;
@@ -57,7 +57,7 @@ function countingText(happenings: readonly Happening[], words: LockWords): strin
   return sentences.length > 0 ? `Within a second, ${sentences.join('; ')}.` : 'The line for the lock moves on.';
 }
 
-function deedsIn(happenings: readonly Happening[], { it, takes, releases }: LockWords): string[] {
+function deedsIn(happenings: readonly Happening[], { it, takes, releases }: GateWords): string[] {
   const phrases: [RoutineKind, (count: number) => string][] = [
     ['asks', (count) => `asks for ${it} ${times(count)}`],
     ['takes', (count) => `${takes} ${times(count)}`],

@@ -1,4 +1,5 @@
 /** The stage of a recording: ZooKeeper and the service above, and a card for each process. */
+import { stranger } from '../../analysis/check/gate-story.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import type { ZnodePeriod } from '../../analysis/facts/recording/lock.ts';
 import { finishOf, startOf } from '../../analysis/facts/recording/periods.ts';
@@ -12,7 +13,7 @@ import { recordedMachinesOf } from './recorded-machines.ts';
 import { recordingSteps } from './recording-steps.ts';
 import { letGoOf, runsMachine, usesLock } from './standing.ts';
 import { activeOf, computed } from './tracks.ts';
-import { type BoxLookup, contenderName, partyIds, stranger } from './wording.ts';
+import { type BoxLookup, contenderName, partyIds } from './wording.ts';
 
 export function recordingStage(narrative: Narrative): Stage {
   const { facts } = narrative;
@@ -191,5 +192,5 @@ function lockOf(facts: RecordingFacts, cards: readonly CardBox[], boxOf: BoxLook
     return who === undefined ? null : boxOf(who);
   });
   const contenders = cards.filter(({ id }) => processes.some((own) => usesLock(own) && boxOf(own.name) === id));
-  return { holder, contenders: contenders.map(({ id }) => id), ...(lock!.isElection && { isLead: true }) };
+  return { holder, contenders: contenders.map(({ id }) => id), ...(lock!.kind === 'election' && { isLead: true }) };
 }

@@ -12,7 +12,7 @@ const mostMessages = 3;
 export function recordingSteps(narrative: Narrative, boxOf: BoxLookup): StageStep[] {
   const { facts, passages, trace } = narrative;
   const focus = boxOf(facts.processes[0]?.name ?? '');
-  const claims = new Set(facts.overlaps.map(({ fromSeq }) => fromSeq));
+  const claims = new Set(facts.account.excesses.map(({ fromSeq }) => fromSeq));
   const steps = passages.map((passage): StageStep => ({
     ...stepOf(passage, boxOf),
     ...(claims.has(passage.seq) && { isHarm: true }),

@@ -1,4 +1,5 @@
 /** The timeline of a recording: the server's truth, what each process believes, and then each one's calls and breakers. */
+import { type GateWords, stranger } from '../../analysis/check/gate-story.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import { gapsFor } from '../../analysis/facts/recording/gaps.ts';
 import { covers, outside, periodBetween } from '../../analysis/facts/recording/periods.ts';
@@ -6,14 +7,15 @@ import type { RecordedProcess } from '../../analysis/facts/recording/process.ts'
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
 import { valueAt } from '../stage/track.ts';
+import { gateBands } from '../timeline/gate-bands.ts';
 import { during, inTurn, laneUntil, type Look, blank } from '../timeline/spans.ts';
-import { type Band, emptyLane, type Lane, type Mark, type Span, type Timeline } from '../timeline/timeline.ts';
+import { emptyLane, type Lane, type Mark, type Span, type Timeline } from '../timeline/timeline.ts';
 import { breakerLanes, callsLane, gapSpan, timesOf } from './call-lanes.ts';
 import { isDecisive } from './happening.ts';
 import { type Narrative, openingOf } from './narrative.ts';
 import { runsMachine, type Standing, usesLock } from './standing.ts';
 import { activeOf, computed, stretchesOf } from './tracks.ts';
-import { abbreviate, beliefStatus, type LockWords, partyIds, sessionStatuses, stranger } from './wording.ts';
+import { abbreviate, beliefStatus, partyIds, sessionStatuses } from './wording.ts';
 
 export function recordingTimeline(narrative: Narrative): Timeline {
   const { facts, passages, words } = narrative;
@@ -29,13 +31,6 @@ export function recordingTimeline(narrative: Narrative): Timeline {
     }),
   ];
   if (facts.processes.length === 0) notes.push({ atMs: startMs, text: openingOf(narrative) });
-  const bands = facts.overlaps.map((overlap): Band => {
-    const label = facts.lock?.isElection ? 'both think they lead' : 'both think they hold it';
-    // The painter adds the band's length, which is then only that of the part that was seen.
-    const isPartial = overlap.isTornFrom ?? overlap.isTornTo;
-    const words = isPartial ? { label: 'both are seen to claim it' } : { label, short: 'both claim it' };
-    return { ...timesOf(overlap), between: overlap.between, ...words };
-  });
   return {
     startMs,
     endMs,
@@ -43,7 +38,7 @@ export function recordingTimeline(narrative: Narrative): Timeline {
     isRecorded: true,
     ...(notes.length > 0 && { notes }),
     lanes: lanes.map((lane) => laneWithin(lane, startMs, endMs)),
-    bands: bands.filter(({ between, fromMs, toMs }) => between[0] !== between[1] && toMs > startMs && fromMs < endMs),
+    bands: gateBands(facts.account).filter(({ fromMs, toMs }) => toMs > startMs && fromMs < endMs),
     arrows: [],
     told: passages
       .filter(({ atMs }) => atMs >= startMs && atMs <= endMs)
@@ -114,7 +109,7 @@ function laneWithin(whole: Lane, startMs: number, endMs: number): Lane {
 }
 
 /** Who holds the lock according to the server. A killed process keeps it until its session expires. */
-function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
+function truthLane(facts: RecordingFacts, { it }: GateWords): Lane {
   const { holdings, serverGaps, start, end, lock, processes, expiries } = facts;
   const [holders, gaps] = [activeOf(holdings), activeOf(serverGaps)];
   const everybody = processes.map(({ name }) => name);
@@ -131,7 +126,7 @@ function truthLane(facts: RecordingFacts, { it }: LockWords): Lane {
   const spans = stretchesOf(looks, end).flatMap(({ value: { names, count, isHidden }, ...period }): Span[] => {
     if (isHidden) return [];
     if (names === '') return [{ ...timesOf(period), look: 'gap', tone: 'done', label: 'free', says: 'nobody’s' }];
-    const label = lock!.isElection ? `led by ${names}` : `held by ${names}`;
+    const label = lock!.kind === 'election' ? `led by ${names}` : `held by ${names}`;
     const words = {
       label,
       short: names,
@@ -190,7 +185,7 @@ function blankLook({ condition, isUnrecorded }: Standing): Look {
   return { ...blank, says: condition === 'running' ? '' : condition };
 }
 
-function beliefLook(standing: Standing, words: LockWords): Look {
+function beliefLook(standing: Standing, words: GateWords): Look {
   const { belief, condition, isFalse } = standing;
   const isFrozen = condition === 'frozen';
   if (!belief || belief === 'lost' || belief === 'failed') return blankLook(standing);

@@ -1,4 +1,5 @@
 /** Where a recorded process stands at each moment. Its card, its lane and its lifeline all show this. */
+import { unexplainedIn } from '../../analysis/facts/gate/account.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import { gapsFor } from '../../analysis/facts/recording/gaps.ts';
 import type { ZnodePeriod } from '../../analysis/facts/recording/lock.ts';
@@ -15,7 +16,7 @@ export interface Standing {
   belief: LockBelief | undefined;
   /** It believes that it holds the lock, but the server has deleted its znode. */
   isFalse: boolean;
-  /** It believes that it holds the lock, and so does another. */
+  /** It is one of too many that claim the lock, and nothing shows which of them is wrong. */
   isContested: boolean;
   /** The state of its newest session. */
   session: string | undefined;
@@ -33,14 +34,15 @@ const byWeight: readonly LockBelief[] = [
 ];
 
 export function standingsOf(facts: RecordingFacts, process: RecordedProcess): Track<Standing> {
+  const { account } = facts;
   const { name, machines } = process;
   const sources = {
     beliefs: activeOf(process.beliefs),
     freezes: activeOf(process.freezes),
     absences: activeOf(process.absences),
     gaps: activeOf(gapsFor(process.gaps, usesLock(process) ? 'lock' : 'all')),
-    falseBeliefs: activeOf(facts.falseBeliefs.filter(({ who }) => who === name)),
-    overlaps: activeOf(facts.overlaps.filter(({ between }) => between.includes(name))),
+    falseBeliefs: activeOf(account.falseBeliefs.filter(({ who }) => who === name)),
+    overlaps: activeOf(unexplainedIn(account).filter(({ beliefs }) => beliefs.some(({ who }) => who === name))),
     sessions: activeOf(machines.flatMap(({ machine, periods }) => (machine === 'session' ? periods : []))),
   };
   return computed(facts.start, Object.values(sources), (now): Standing => {

@@ -38,7 +38,7 @@ function tellStart(facts: RecordingFacts, who: string, made: RecordedTry): Happe
   const deed =
     attempt === 1 ? `${who} calls the service` : `${who} calls the service again, with try ${attempt}${ofLimit}`;
   const base = { ...startOf(made), who, label, message: { party: partyIds.service, label, isReply: false } };
-  if (facts.falseBeliefs.some((lapse) => lapse.who === who && covers(lapse, made.fromSeq)))
+  if (facts.account.falseBeliefs.some((lapse) => lapse.who === who && covers(lapse, made.fromSeq)))
     return { ...base, text: `${deed}, although it no longer ${lockWordsOf(facts).holds}.`, weight: 'risk' };
   return { ...base, text: `${deed}.`, tally: 'tries' };
 }

@@ -1,11 +1,14 @@
 /** What there is to tell about the lock: what each process does and believes, and what the server does. */
+import { type GateWords, stranger, tellExcess } from '../../analysis/check/gate-story.ts';
+import { culpritsOf, type Excess } from '../../analysis/facts/gate/account.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
-import type { DoubleClaim, ZnodePeriod } from '../../analysis/facts/recording/lock.ts';
+import type { ZnodePeriod } from '../../analysis/facts/recording/lock.ts';
 import { covers, finishOf, startOf } from '../../analysis/facts/recording/periods.ts';
 import type { BeliefPeriod, RecordedProcess } from '../../analysis/facts/recording/process.ts';
+import { formatList } from '../../text/sentence.ts';
 import { textOf } from '../../trace/fields.ts';
 import type { Happening } from './happening.ts';
-import { contenderName, type LockWords, lockWordsOf, partyIds, stranger } from './wording.ts';
+import { contenderName, lockWordsOf, partyIds } from './wording.ts';
 
 /** A process that learns of its turn sooner than this has only waited for a notification. */
 const promptMs = 500;
@@ -29,7 +32,7 @@ export function tellLock(facts: RecordingFacts, faults: readonly Happening[]): H
     told.sort((a, b) => a.seq - b.seq),
     new Set(losses),
   );
-  return [...told, ...facts.overlaps.map((overlap) => tellOverlap(facts, overlap, told, words))];
+  return [...told, ...facts.account.excesses.map((excess) => excessHappening(facts, excess, told, words))];
 }
 
 /** A process that has waited gets its turn because another has let go or lost its znode. */
@@ -46,14 +49,14 @@ function linkTurns(told: readonly Happening[], losses: ReadonlySet<Happening>): 
   }
 }
 
-function tellExpiries(facts: RecordingFacts, faults: readonly Happening[], words: LockWords): Happening[] {
+function tellExpiries(facts: RecordingFacts, faults: readonly Happening[], words: GateWords): Happening[] {
   return facts.expiries.map(({ atMs, seq, who }): Happening => {
     const znode = facts.znodes.find((own) => own.who === who && own.why === 'expired' && own.toSeq > seq);
     const isHolder = facts.holdings.some((turn) => turn.path === znode?.path && covers(turn, seq));
     const loss = znode
       ? ` and deletes its znode${isHolder ? `, so ${who ?? 'that client'} no longer ${words.holds}` : ''}`
       : '';
-    const isUnaware = facts.falseBeliefs.some(({ path }) => path === znode?.path);
+    const isUnaware = facts.account.falseBeliefs.some(({ key }) => key === znode?.path);
     const unaware = isUnaware ? ` ${who} doesn’t know that.` : '';
     const process = facts.processes.find(({ name }) => name === who);
     const faultSeq = [...(process?.freezes ?? []), ...(process?.absences ?? [])].find((own) =>
@@ -72,9 +75,9 @@ function tellExpiries(facts: RecordingFacts, faults: readonly Happening[], words
 }
 
 /** Tells a deletion that neither its owner's own steps nor an expiry tell. */
-function tellDeletion(facts: RecordingFacts, znode: ZnodePeriod, words: LockWords): Happening[] {
+function tellDeletion(facts: RecordingFacts, znode: ZnodePeriod, words: GateWords): Happening[] {
   const { who, why, path, toSeq, isTornTo } = znode;
-  const isUnaware = facts.falseBeliefs.some((lapse) => lapse.path === path);
+  const isUnaware = facts.account.falseBeliefs.some(({ key }) => key === path);
   if (toSeq === Infinity || isTornTo || why === 'expired') return [];
   if (who !== undefined && !isUnaware && (why === 'released' || why === 'closed')) return [];
   const label = `${contenderName(path)} is deleted`;
@@ -86,7 +89,7 @@ function tellDeletion(facts: RecordingFacts, znode: ZnodePeriod, words: LockWord
 }
 
 /** Tells a turn that its owner doesn't take up at once. */
-function tellTurn({ processes, end }: RecordingFacts, turn: ZnodePeriod, { it }: LockWords): Happening[] {
+function tellTurn({ processes, end }: RecordingFacts, turn: ZnodePeriod, { it }: GateWords): Happening[] {
   const { who, path, fromMs, toMs, isTornFrom } = turn;
   const process = processes.find(({ name }) => name === who);
   const learnedMs = process?.beliefs.find(({ znode, state }) => znode === path && state === 'holding')?.fromMs;
@@ -102,7 +105,7 @@ function tellBelief(
   facts: RecordingFacts,
   process: RecordedProcess,
   belief: BeliefPeriod,
-  words: LockWords,
+  words: GateWords,
 ): Happening[] {
   const { state, entry, isTornFrom } = belief;
   if (!entry || isTornFrom) return [];
@@ -114,13 +117,11 @@ function tellBelief(
     case 'asking':
       return told(`asks for ${words.it}`, { tally: 'asks', message: toServer('join the line') });
     case 'waiting': {
-      const holder = facts.holdings.find((turn) => covers(turn, belief.fromSeq) && turn.path !== belief.znode);
       if (!belief.isBehind) return [];
-      return told(
-        'waits in line',
-        { tally: 'waits' },
-        holder && holder.who !== who ? `, while ${holder.who ?? stranger} ${words.holds}` : '',
-      );
+      const turns = facts.holdings.filter((turn) => covers(turn, belief.fromSeq) && turn.who !== who);
+      const holders = [...new Set(turns.map((turn) => turn.who ?? stranger))];
+      const others = `, while ${holders.length > 1 ? 'each of ' : ''}${formatList(holders)} ${words.holds}`;
+      return told('waits in line', { tally: 'waits' }, holders.length > 0 ? others : '');
     }
     case 'holding':
       if (entry.from?.startsWith('doubtful')) return told(`finds that it still ${words.holds}`, { weight: 'change' });
@@ -152,22 +153,19 @@ const failureReasons: Readonly<Record<string, string>> = {
   deadline: ', because its deadline has passed',
 };
 
-function tellOverlap(
-  facts: RecordingFacts,
-  overlap: DoubleClaim,
+function excessHappening(
+  { account }: RecordingFacts,
+  excess: Excess,
   told: readonly Happening[],
-  words: LockWords,
+  { it }: GateWords,
 ): Happening {
-  const [first, second] = overlap.between;
-  const both = first === second ? `Two parts of ${first} both` : `${first} and ${second} both`;
-  const { permits = 1 } = facts.lock ?? {};
-  const claim = permits > 1 ? `, so more than ${permits} claim one` : '';
+  const [culprit] = culpritsOf(account, excess);
   return {
-    ...startOf(overlap),
-    who: second,
-    text: `${both} believe that they ${words.hold}${claim}.`,
-    label: `${both} claim ${words.it}`,
+    ...startOf(excess),
+    who: (culprit ?? excess.beliefs.at(-1)!).who,
+    text: tellExcess(account, excess, true),
+    label: culprit ? `still claims ${it}` : `${formatList(excess.beliefs.map(({ who }) => who))} claim ${it}`,
     weight: 'risk',
-    cause: told.find(({ seq }) => seq === overlap.fromSeq),
+    cause: told.find(({ seq }) => seq === excess.fromSeq),
   };
 }

@@ -1,4 +1,5 @@
 /** The words that the pictures of a recording share. */
+import { type GateWords, gateWords } from '../../analysis/check/gate-story.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import type { GapPeriod } from '../../analysis/facts/recording/gaps.ts';
 import type { LockBelief, RecordedProcess } from '../../analysis/facts/recording/process.ts';
@@ -11,43 +12,11 @@ export const partyIds = { zookeeper: '/zookeeper', service: '/service', others: 
 /** Finds the box that stands for a process or a party. */
 export type BoxLookup = (who: string) => string;
 
-/** Stands for the owner of a znode that no recorded process has. */
-export const stranger = 'another client';
-
-export interface LockWords {
-  /** `the lock`. */
-  it: string;
-  holds: string;
-  /** As after “they”. */
-  hold: string;
-  /** In the first person. */
-  belief: string;
-  takes: string;
-  releases: string;
+export function lockWordsOf({ account }: RecordingFacts): GateWords {
+  return gateWords(account.gate.kind);
 }
 
-export function lockWordsOf({ lock }: RecordingFacts): LockWords {
-  if (lock?.isElection)
-    return {
-      it: 'the lead',
-      holds: 'leads',
-      hold: 'lead',
-      belief: 'I lead',
-      takes: 'becomes the leader',
-      releases: 'steps down',
-    };
-  const it = (lock?.permits ?? 1) > 1 ? 'a permit' : 'the lock';
-  return {
-    it,
-    holds: `holds ${it}`,
-    hold: `hold ${it}`,
-    belief: `I hold ${it}`,
-    takes: `takes ${it}`,
-    releases: `releases ${it}`,
-  };
-}
-
-export function beliefStatus(belief: LockBelief, { it, holds, releases }: LockWords): Status {
+export function beliefStatus(belief: LockBelief, { it, holds, releases }: GateWords): Status {
   const statuses: Record<LockBelief, Status> = {
     asking: { text: `asks for ${it}`, short: 'asks', tone: 'calls' },
     waiting: { text: `waits for ${it}`, short: 'waits', tone: 'waits' },

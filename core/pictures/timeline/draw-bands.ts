@@ -2,6 +2,7 @@ import { formatRoughDuration } from '../../text/duration.ts';
 import type { Band, Timeline } from './timeline.ts';
 import { type Box, isInside, touch, smallest } from '../shapes/shape.ts';
 import { type Canvas, line, rect, textBox, type TextAnchor } from '../shapes/canvas.ts';
+import { ownBandHeight } from './plan.ts';
 import { lanePosition, write, mention, x, type Sheet, type TextStyle } from './sheet.ts';
 
 /** Bands between two lanes: amber by default, and vermilion once they do harm. One that lasts to the end stays open. */
@@ -77,7 +78,8 @@ function labelOf(sheet: Sheet, band: Band, endMs: number): BandLabel | undefined
   const isHarm = band.harmsFromMs !== undefined && band.harmsFromMs <= sheet.nowMs;
   const isJustBegun = sheet.room.explains && sheet.nowMs < Math.min(band.toMs, endMs) && box.width < leastTimedWidth;
   const isOpen = band.toMs === endMs || isJustBegun;
-  const duration = isOpen ? undefined : formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
+  const length = formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
+  const duration = isOpen ? undefined : `${band.isAtLeast ? 'at least ' : ''}${length}`;
   const endings = duration ? [` for ${duration}`] : isHarm && sheet.nowMs >= endMs ? [' from here on', ''] : [''];
   const texts = endings.flatMap((ending) => [band.label, band.short].flatMap((text) => (text ? text + ending : [])));
   const { left, right } = sheet.plan.axis;
@@ -157,5 +159,10 @@ function bandBox(sheet: Sheet, { between, fromMs, toMs }: Band): Box | undefined
   const [upper, lower] = between.map((id) => lanePosition(sheet, id)).sort((a, b) => (a?.y ?? 0) - (b?.y ?? 0));
   if (!upper || !lower || fromMs >= sheet.nowMs) return undefined;
   const [left, y] = [x(sheet, fromMs), upper.y + upper.height];
-  return { x: left, y, width: x(sheet, Math.min(toMs, sheet.nowMs)) - left, height: lower.y - y };
+  return {
+    x: left,
+    y,
+    width: x(sheet, Math.min(toMs, sheet.nowMs)) - left,
+    height: upper === lower ? ownBandHeight : lower.y - y,
+  };
 }

@@ -1,6 +1,6 @@
 import type { Timeline, Lane } from './timeline.ts';
 import { notesHeight } from './plan-notes.ts';
-import { faultHeight, planOf } from './plan.ts';
+import { faultHeight, planOf, lanesWithBands, ownBandHeight } from './plan.ts';
 
 const axisHeight = 26;
 const bandLabelHeight = 18;
@@ -12,7 +12,10 @@ export function naturalHeight(timeline: Timeline, width: number): number {
   const { isWide } = planOf(timeline, { width, height: 0 });
   const nameHeight = isWide ? 0 : 20;
   const lanes = timeline.lanes.reduce((sum, lane) => sum + laneHeight(lane) + nameHeight, 0);
-  const bands = timeline.bands.length > 0 ? bandLabelHeight : 0;
+  const bands = Math.max(
+    timeline.bands.length > 0 ? bandLabelHeight : 0,
+    lanesWithBands(timeline).size * ownBandHeight,
+  );
   return notesHeight(timeline, { width }) + Math.max(lanes + bands, leastLanesHeight) + axisHeight;
 }
 

@@ -85,7 +85,10 @@ export function planOf(timeline: Timeline, room: Room): TimelineGeometry {
     nameSize,
     ...sizes,
     axis: axisOf(timeline, left, width - 1, beside?.endMs),
-    places: [...grids, ...placesOf(timed, { top, bottom, nameRoom, isCard, explains, ...sizes })],
+    places: [
+      ...grids,
+      ...placesOf(timed, lanesWithBands(timeline), { top, bottom, nameRoom, isCard, explains, ...sizes }),
+    ],
   };
 }
 
@@ -131,10 +134,12 @@ interface Sizes extends Pick<TimelineGeometry, 'top' | 'bottom' | 'wedge' | 'sta
 /** The tallest bars that leave some space between lanes; what is left over goes to stacks, or between the lanes. */
 function placesOf(
   lanes: readonly Lane[],
+  banded: ReadonlySet<string>,
   { top, bottom, nameRoom, isCard, explains, ...sizes }: Sizes,
 ): LanePosition[] {
-  const counts = lanes.map(({ wedges, stairs }) => {
-    return { above: stairs.length > 0 ? sizes.stairs : 0, below: wedges.length > 0 ? sizes.wedge * wedgeRoom : 0 };
+  const counts = lanes.map(({ id, wedges, stairs }) => {
+    const below = Math.max(wedges.length > 0 ? sizes.wedge * wedgeRoom : 0, banded.has(id) ? ownBandHeight : 0);
+    return { above: stairs.length > 0 ? sizes.stairs : 0, below };
   });
   const counted = counts.reduce((sum, { above, below }) => sum + above + below, 0);
   // If not all names fit, lanes take priority.
@@ -174,6 +179,12 @@ function placesOf(
   });
 }
 
+/** @returns the ids of the lanes that have a band of their own. */
+export function lanesWithBands({ bands }: Timeline): Set<string> {
+  return new Set(bands.flatMap(({ between: [upper, lower] }) => (upper === lower ? upper : [])));
+}
+
+export const ownBandHeight = 28;
 const leastLabelledBar = 17;
 /** A line of text and the space under it. */
 const wordsRoom = 23;

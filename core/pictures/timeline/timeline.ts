@@ -147,6 +147,7 @@ export interface Wedge {
 
 /** Two lanes disagree, or can’t reach each other, from here to here. */
 export interface Band {
+  /** With the same lane twice, the band is about that lane alone, and hangs below its bar. */
   between: [string, string];
   fromMs: number;
   toMs: number;
@@ -156,6 +157,8 @@ export interface Band {
   harmsFromMs?: number;
   /** Its length is added, `both think they hold it for 9 s`, unless it lasts to the timeline's end. */
   label: string;
+  /** It may have lasted longer than is drawn. */
+  isAtLeast?: boolean;
   /** A fallback for when the label is too long: `two holders`. */
   short?: string;
 }

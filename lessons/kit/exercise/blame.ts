@@ -2,7 +2,7 @@
 
 import type { Harm } from '../../../core/analysis/check/harm.ts';
 import { intersect } from '../../../core/analysis/facts/intervals.ts';
-import { noticeableMs } from '../../../core/analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../../core/analysis/facts/beliefs.ts';
 import { actsOf, firstOverlap } from '../../../core/analysis/facts/programs.ts';
 import { endMsOf } from '../../../core/analysis/facts/steps.ts';
 import type { Lane, Tone } from '../../../core/pictures/timeline/timeline.ts';

@@ -2,7 +2,8 @@
 
 import { handedOn, heldWhileHung } from '../../../core/analysis/check/handed-on.ts';
 import { type Harm, harmAt, neverHappens } from '../../../core/analysis/check/harm.ts';
-import { noticeableMs, findOverlaps, beliefsOf, lengthIn } from '../../../core/analysis/facts/overlaps.ts';
+import { noticeableMs, beliefsOf, lengthIn } from '../../../core/analysis/facts/beliefs.ts';
+import { excessesOf } from '../../../core/analysis/facts/gate/account.ts';
 import { checksTokens, writesOf, isLate, type ResourceWrite } from '../../../core/analysis/facts/writes.ts';
 import { handoversOf, openPlaces } from '../../../core/analysis/facts/lock-queue.ts';
 import { isComplete, stepsWith } from '../../../core/analysis/facts/steps.ts';
@@ -98,7 +99,7 @@ export const leaders: OutcomeReader = (trace) => {
  */
 export function overlap(trace: Trace, label: string, machine: string): OutcomeNote {
   const note = topic('two-believe', label);
-  const all = findOverlaps(beliefsOf(trace, machine));
+  const all = excessesOf(beliefsOf(trace, machine));
   const shown = all.filter((interval) => lengthIn(trace, interval) >= noticeableMs);
   const [first] = shown;
   if (!first) return all[0] ? note('plain', 'only for a moment', undefined, all[0].fromMs) : no(trace, note);

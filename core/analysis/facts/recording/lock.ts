@@ -1,18 +1,21 @@
-/** Who held the lock according to the server, and where the processes' beliefs conflict with that or with each other. */
+/** What a recording shows of its lock, as evidence for `../gate/account.ts`. */
 import { groupBy } from '../../../collections/group-by.ts';
+import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { RecordOf } from '../../../trace/record.ts';
+import { type Gate, type GateBelief, type GateEvidence, type GateGrant, replacementsIn } from '../gate/account.ts';
+import { turnsIn } from '../gate/line.ts';
 import type { Step } from '../steps.ts';
 import {
-  commonPart,
   covers,
   endPeriod,
   finishOf,
   periodBetween,
   type RecordedPeriod,
   type RecordPlace,
+  startOf,
 } from './periods.ts';
-import { type BeliefPeriod, type RecordedProcess, sessionIdIn, znodeIn } from './process.ts';
+import { type RecordedProcess, sessionIdIn, znodeIn } from './process.ts';
 
 /** A contender's znode, from its creation to its deletion, or the part of that time in which it holds the lock. */
 export interface ZnodePeriod extends RecordedPeriod {
@@ -26,12 +29,6 @@ export interface ZnodePeriod extends RecordedPeriod {
 export interface RecordedExpiry extends RecordPlace {
   who: string | undefined;
   session: string;
-}
-
-/** Two believe that they hold the lock, although it doesn't admit both. */
-export interface DoubleClaim extends RecordedPeriod {
-  /** The one whose belief is older comes first. Two locks of one process give its name twice. */
-  between: [string, string];
 }
 
 /** @returns the name of the process that owns a session id or a znode's path. */
@@ -72,66 +69,79 @@ export function contendersOf(
 /** @returns when each znode was far enough ahead in the line to hold the lock, in order. */
 export function turnsOf(znodes: readonly ZnodePeriod[], permits: number): ZnodePeriod[] {
   const changes = znodes
-    .flatMap((znode) => [
-      { znode, atMs: znode.fromMs, seq: znode.fromSeq, joins: true },
-      ...(znode.toSeq < Infinity ? [{ znode, atMs: znode.toMs, seq: znode.toSeq, joins: false }] : []),
-    ])
+    .flatMap((znode) => {
+      const contender = { znode, sequence: sequenceOf(znode.path) };
+      const leaves = znode.toSeq < Infinity ? [{ contender, ...finishOf(znode), joins: false }] : [];
+      return [{ contender, ...startOf(znode), joins: true }, ...leaves];
+    })
     .sort((a, b) => a.seq - b.seq);
-  const turns: ZnodePeriod[] = [];
-  const open = new Map<ZnodePeriod, ZnodePeriod>();
-  let line: ZnodePeriod[] = [];
-  for (const change of changes) {
-    line = change.joins ? [...line, change.znode] : line.filter((znode) => znode !== change.znode);
-    line.sort((a, b) => sequenceOf(a.path) - sequenceOf(b.path));
-    const firstWriter = line.findIndex(({ path }) => !isReader(path));
-    const holders = line.slice(0, firstWriter < 0 ? Infinity : Math.max(permits, firstWriter));
-    for (const [znode, turn] of open) {
-      if (holders.includes(znode)) continue;
-      endPeriod(turn, change);
-      open.delete(znode);
-    }
-    for (const znode of holders.filter((holder) => !open.has(holder))) {
-      turns.push({ ...znode, fromMs: change.atMs, fromSeq: change.seq });
-      open.set(znode, turns.at(-1)!);
-    }
-  }
-  return turns;
+  return turnsIn(changes, ({ znode }) => (isReader(znode.path) ? Infinity : permits)).map(({ contender, from }) => ({
+    ...contender.znode,
+    fromMs: from.atMs,
+    fromSeq: from.seq,
+  }));
 }
 
-type Claim = BeliefPeriod & { who: string };
+export interface LockRecords {
+  processes: readonly RecordedProcess[];
+  steps: readonly Step[];
+  /** Undefined without an observer. */
+  server: { znodes: readonly ZnodePeriod[]; gaps: readonly RecordedPeriod[] } | undefined;
+}
 
-function claimsOf(processes: readonly RecordedProcess[]): Claim[] {
-  return processes
-    .flatMap(({ name, beliefs }) =>
-      beliefs.flatMap((belief) => (belief.state === 'holding' ? { ...belief, who: name } : [])),
+export function evidenceOf(gate: Gate & { permits: number }, records: LockRecords): GateEvidence {
+  const { processes, server } = records;
+  const beliefs = processes
+    .flatMap(({ name: who, beliefs }) =>
+      beliefs.flatMap(({ state, znode: key, entry: _entry, address: _address, isBehind: _isBehind, ...period }) =>
+        state === 'holding' ? { ...period, who, key, isShared: isReader(key) } : [],
+      ),
     )
     .sort((a, b) => a.fromSeq - b.fromSeq);
+  const grants = server
+    ? observedGrants(server, beliefs, gate.permits)
+    : reportedGrants(records, beliefs, gate.permits);
+  const hasAllGrants = server !== undefined && server.gaps.length === 0;
+  return { gate, beliefs, grants: grants.sort((a, b) => a.fromSeq - b.fromSeq), hasAllGrants };
 }
 
-/** @returns when a process believed that it held the lock, although the server had deleted its znode. */
-export function falseBeliefsOf(processes: readonly RecordedProcess[], znodes: readonly ZnodePeriod[]): ZnodePeriod[] {
-  // A path comes back if the parent is deleted and created again, so the one that counts is the last before the belief.
-  const byPath = groupBy(znodes, ({ path }) => path);
-  return claimsOf(processes).flatMap((claim) => {
-    const znode = byPath.get(claim.znode ?? '')?.findLast(({ fromSeq }) => fromSeq < claim.toSeq);
-    const lapse = znode && commonPart(claim, { ...claim, ...periodBetween(finishOf(znode), finishOf(claim)) });
-    return lapse ? { ...lapse, path: znode.path, who: claim.who, why: znode.why } : [];
+/** A recorded process that never learned of its turn, such as a dead one, held nothing. */
+function observedGrants(
+  { znodes, gaps }: NonNullable<LockRecords['server']>,
+  beliefs: readonly GateBelief[],
+  permits: number,
+): GateGrant[] {
+  const believed = new Set(beliefs.map(({ key }) => key));
+  const turns = new Map(turnsOf(znodes, permits).map((turn) => [`${turn.path} ${turn.toSeq}`, turn]));
+  return znodes.flatMap((znode): GateGrant[] => {
+    const { path: key, who, toSeq } = znode;
+    const turn = turns.get(`${key} ${toSeq}`);
+    if (!believed.has(key) && (who !== undefined || !turn)) return [];
+    // After a gap, the observer may find a znode gone whose turn it never saw.
+    const period = periodBetween(turn ? startOf(turn) : finishOf(znode), finishOf(znode));
+    return [{ ...period, who, key, isShared: isReader(key), isEndUndated: gaps.some((gap) => covers(gap, toSeq)) }];
   });
 }
 
-export function doubleClaimsOf(processes: readonly RecordedProcess[], permits: number): DoubleClaim[] {
-  const found: DoubleClaim[] = [];
-  let current: Claim[] = [];
-  for (const claim of claimsOf(processes)) {
-    current = current.filter((other) => covers(other, claim.fromSeq));
-    const rivals = current.filter((other) => !isReader(other.znode) || !isReader(claim.znode));
-    // With several permits, the excess lasts until too few of the earlier claims are left.
-    const excess = rivals.toSorted((a, b) => b.toSeq - a.toSeq || 0).slice(permits - 1);
-    for (const rival of excess) {
-      const period = commonPart(rival, claim);
-      if (period) found.push({ ...period, between: [rival.who, claim.who] });
-    }
-    current.push(claim);
-  }
-  return found;
+/** Without an observer, a grant lasts as long as its owner's belief, unless the other processes show that it ended sooner. */
+function reportedGrants(
+  { processes, steps }: LockRecords,
+  beliefs: readonly GateBelief[],
+  permits: number,
+): GateGrant[] {
+  const deletions = groupBy(
+    steps.filter(({ event }) => event.type === 'notified' && event['event'] === 'NodeDeleted'),
+    ({ event }) => textOf(event, 'path'),
+  );
+  const releases = processes.flatMap((process) => process.beliefs.filter(({ state }) => state === 'releasing'));
+  const releasedAt = new Set(releases.map(({ fromSeq }) => fromSeq));
+  const grants = beliefs.flatMap((belief): GateGrant[] => {
+    if (belief.key === undefined) return [];
+    const gone = deletions.get(belief.key)?.find(({ seq }) => covers(belief, seq));
+    const period = periodBetween(startOf(belief), gone ?? finishOf(belief));
+    return [{ ...belief, ...period, isEndUndated: gone !== undefined || !releasedAt.has(belief.toSeq) }];
+  });
+  for (const [grant, next] of replacementsIn(grants, permits, ({ key }) => sequenceOf(key!)))
+    Object.assign(grant, { toMs: next.fromMs, toSeq: next.fromSeq, isEndUndated: true });
+  return grants;
 }

@@ -4,7 +4,7 @@ import { breakerOf, breakerSteps, type BreakerPosition, periodsIn } from '../../
 import { faultIntervals, faultRecordsOf } from '../../../analysis/facts/faults.ts';
 import { type Holding, listingsOf, holdingsOf } from '../../../analysis/facts/holdings.ts';
 import { joinIntervals, indexAfter, intersect } from '../../../analysis/facts/intervals.ts';
-import { beliefsOf, lapsesOf } from '../../../analysis/facts/overlaps.ts';
+import { beliefsOf, lapsesOf } from '../../../analysis/facts/beliefs.ts';
 import { throttlesOf } from '../../../analysis/facts/overload.ts';
 import { expiriesOf } from '../../../analysis/facts/sessions.ts';
 import { type Interval, effectsIn, stepsOf, type Step } from '../../../analysis/facts/steps.ts';

@@ -1,6 +1,7 @@
 /** The service decides who holds a lock or leads. An answer that rests on that alone must not hide a client that acts otherwise. */
 import { intersect, joinIntervals } from '../../../analysis/facts/intervals.ts';
-import { beliefsOf, findOverlaps, lapsesOf } from '../../../analysis/facts/overlaps.ts';
+import { beliefsOf, lapsesOf } from '../../../analysis/facts/beliefs.ts';
+import { excessesOf } from '../../../analysis/facts/gate/account.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { isIn } from '../../../pictures/timeline/spans.ts';
@@ -36,7 +37,7 @@ export function splitBrain(
 /** @returns a sentence if two act as leader at once. */
 export function describeRivals(run: RunView, setup: Setup): string | undefined {
   if (setup.holds !== 'election') return undefined;
-  const overlap = findOverlaps(beliefsOf(run.trace, setup.believer ?? 'election')).find(
+  const overlap = excessesOf(beliefsOf(run.trace, setup.believer ?? 'election')).find(
     ({ fromMs, toMs }) => toMs - fromMs > momentMs,
   );
   const names = overlap?.beliefs.map(({ who }) => run.nameOf(who)).join(' and ');

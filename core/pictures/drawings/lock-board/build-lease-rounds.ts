@@ -1,5 +1,5 @@
 /** Reads from a run what a lone holder asks of a cluster, and how long it waits for that. */
-import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
+import { beliefsOf } from '../../../analysis/facts/beliefs.ts';
 import { type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
 import type { CardBox, Stage, StageBox, StageRound } from '../../stage/stage.ts';
 import { inputOf } from '../../stage/read/actors.ts';

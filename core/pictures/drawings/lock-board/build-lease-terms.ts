@@ -2,7 +2,7 @@
 import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import { leasesOf } from '../../../analysis/facts/holdings.ts';
 import { transfersOf } from '../../../analysis/facts/messages.ts';
-import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
+import { beliefsOf } from '../../../analysis/facts/beliefs.ts';
 import { effectsIn, sentMs, stepsOf, stepsWith } from '../../../analysis/facts/steps.ts';
 import { checksTokens, writesOf } from '../../../analysis/facts/writes.ts';
 import type { Stage, StageBox } from '../../stage/stage.ts';

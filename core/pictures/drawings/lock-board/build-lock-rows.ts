@@ -1,6 +1,6 @@
 /** Reads from a run what becomes of each lock service's lock, and of the store that it guards. */
 import { faultIntervals } from '../../../analysis/facts/faults.ts';
-import { beliefsOf } from '../../../analysis/facts/overlaps.ts';
+import { beliefsOf } from '../../../analysis/facts/beliefs.ts';
 import { effectsIn, stepsInto, stepsOf, stepsWith } from '../../../analysis/facts/steps.ts';
 import { checksTokens, writesOf } from '../../../analysis/facts/writes.ts';
 import type { Stage } from '../../stage/stage.ts';

@@ -3,7 +3,7 @@
 import { faultRecordsOf, killed } from '../../../analysis/facts/faults.ts';
 import { placesOf, recoveryOf } from '../../../analysis/facts/lock-queue.ts';
 import { type Transfer, transfersOf } from '../../../analysis/facts/messages.ts';
-import { noticeableMs } from '../../../analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../../analysis/facts/beliefs.ts';
 import { actsOf } from '../../../analysis/facts/programs.ts';
 import { expiriesOf } from '../../../analysis/facts/sessions.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';

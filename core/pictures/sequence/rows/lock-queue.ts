@@ -1,6 +1,6 @@
 /** What happens in a ZooKeeper lock's queue that neither an arrow nor a bar shows. */
 import { holdingsOf } from '../../../analysis/facts/holdings.ts';
-import { noticeableMs } from '../../../analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../../analysis/facts/beliefs.ts';
 import { endMsOf } from '../../../analysis/facts/steps.ts';
 import { operationOf, textOf } from '../../../trace/fields.ts';
 import { parentOf } from '../../../zk/paths.ts';

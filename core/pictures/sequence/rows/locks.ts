@@ -2,7 +2,7 @@
 import { strandedOn } from '../../../analysis/facts/cut-off-servers.ts';
 import { shownToken } from '../../../analysis/facts/fencing-numbers.ts';
 import { grantsOf } from '../../../analysis/facts/holdings.ts';
-import { noticeableMs } from '../../../analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../../analysis/facts/beliefs.ts';
 import { sessionHistoryOf } from '../../../analysis/facts/session-history.ts';
 import { expiriesOf } from '../../../analysis/facts/sessions.ts';
 import { endMsOf, type Step, stepsOf, stepsWith } from '../../../analysis/facts/steps.ts';

@@ -2,7 +2,8 @@ import type { Band } from '../timeline.ts';
 import { breakerOf, periodsIn } from '../../../analysis/facts/breaker.ts';
 import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import { intersect, joinIntervals } from '../../../analysis/facts/intervals.ts';
-import { beliefsOf, findOverlaps, noticeableMs } from '../../../analysis/facts/overlaps.ts';
+import { beliefsOf, noticeableMs } from '../../../analysis/facts/beliefs.ts';
+import { excessesOf } from '../../../analysis/facts/gate/account.ts';
 import type { Interval } from '../../../analysis/facts/steps.ts';
 import { isIn } from '../spans.ts';
 import type { BandOf } from '../run-view.ts';
@@ -28,7 +29,7 @@ export function bothHold(
     const pairs = names.flatMap((name, at) => names.slice(at + 1).map((other): [string, string] => [name, other]));
     return pairs
       .flatMap((between) => {
-        const overlaps = findOverlaps(beliefs.filter(({ who }) => between.includes(who)));
+        const overlaps = excessesOf(beliefs.filter(({ who }) => between.includes(who)));
         return bandsAt(intersect(overlaps, [{ fromMs: 0, toMs: endMs }]), { between, label, short }, harmsMs);
       })
       .filter(({ fromMs, toMs, harmsFromMs }) => toMs - fromMs >= leastMs || harmsFromMs !== undefined);

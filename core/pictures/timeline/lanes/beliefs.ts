@@ -2,7 +2,7 @@ import type { Tone, Wedge } from '../timeline.ts';
 import type { LaneOf, RunView } from '../run-view.ts';
 import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import { holdingsOf, type Holding } from '../../../analysis/facts/holdings.ts';
-import { lapsesOf } from '../../../analysis/facts/overlaps.ts';
+import { lapsesOf } from '../../../analysis/facts/beliefs.ts';
 import { effectsIn, stepsOf } from '../../../analysis/facts/steps.ts';
 import { during } from '../spans.ts';
 import { silencesOf } from './lock.ts';

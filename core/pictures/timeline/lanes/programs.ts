@@ -4,7 +4,7 @@ import { chargesOf } from '../../../analysis/facts/charges.ts';
 import { claimsOf, holdingsOfEveryLock } from '../../../analysis/facts/claims.ts';
 import { faultIntervals } from '../../../analysis/facts/faults.ts';
 import type { Holding } from '../../../analysis/facts/holdings.ts';
-import { noticeableMs } from '../../../analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../../analysis/facts/beliefs.ts';
 import { actsOf } from '../../../analysis/facts/programs.ts';
 import { stepsOf } from '../../../analysis/facts/steps.ts';
 import type { Arrow, Mark, Span } from '../timeline.ts';

@@ -3,7 +3,8 @@
 import { faultIntervals } from '../../../../analysis/facts/faults.ts';
 import { holdingsOf, leasesOf } from '../../../../analysis/facts/holdings.ts';
 import { placesOf } from '../../../../analysis/facts/lock-queue.ts';
-import { beliefsOf, findOverlaps, noticeableMs } from '../../../../analysis/facts/overlaps.ts';
+import { beliefsOf, noticeableMs } from '../../../../analysis/facts/beliefs.ts';
+import { excessesOf } from '../../../../analysis/facts/gate/account.ts';
 import { heartbeatWhileHung } from '../../../../analysis/facts/sessions.ts';
 import { oncePerTrace, type Step, stepsOf, stepsWith } from '../../../../analysis/facts/steps.ts';
 import { checksTokens, isLate, type ResourceWrite, writeAt, writesOf } from '../../../../analysis/facts/writes.ts';
@@ -108,7 +109,7 @@ function clashingReads(program: Program, resource: string): Set<number> {
 }
 
 const contention = oncePerTrace((trace) => ({
-  overlaps: findOverlaps(beliefsOf(trace, 'lock')),
+  overlaps: excessesOf(beliefsOf(trace, 'lock')),
   holdings: holdingsOf(trace, Infinity, { permits: 1 }),
 }));
 

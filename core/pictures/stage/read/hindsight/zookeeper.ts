@@ -2,7 +2,7 @@
 
 import { affectedBy, faultRecordsOf, killed } from '../../../../analysis/facts/faults.ts';
 import { placesOf } from '../../../../analysis/facts/lock-queue.ts';
-import { noticeableMs } from '../../../../analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../../../analysis/facts/beliefs.ts';
 import { hangOf, sessionsOf } from '../../../../analysis/facts/sessions.ts';
 import type { StageZnode, Status, ZooKeeperBox } from '../../stage.ts';
 import { type Instant, setValue, type Track } from '../../track.ts';

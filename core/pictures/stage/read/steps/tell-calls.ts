@@ -1,7 +1,7 @@
 /** Calls to services, through retries, timeouts and breakers. */
 import { errorIn, isRefusal, isSkip } from '../../../../analysis/facts/calls.ts';
 import { callAnswers, type Transfer } from '../../../../analysis/facts/messages.ts';
-import { noticeableMs } from '../../../../analysis/facts/overlaps.ts';
+import { noticeableMs } from '../../../../analysis/facts/beliefs.ts';
 import { endsMidReply, ownRequestsOf } from '../../../../analysis/facts/requests.ts';
 import { type Step, stepsOn, topStateOf } from '../../../../analysis/facts/steps.ts';
 import { firstRegionOf, spaced, wordsFor } from '../../../words/state-words.ts';

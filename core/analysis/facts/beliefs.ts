@@ -1,6 +1,7 @@
-/** When clients believed that they held something, when too many did at once, and when they were wrong. */
+/** When the clients of a simulated run believed that they held something, as evidence for `gate/account.ts`. */
 
 import { faultRecordsOf, killed } from './faults.ts';
+import { byTime, falsePartsOf, type GateBelief, type GateGrant } from './gate/account.ts';
 import type { Holding } from './holdings.ts';
 import { type Interval, stepsOf, isInState, endMsOf } from './steps.ts';
 import { participantOf } from '../../trace/participant-of.ts';
@@ -17,8 +18,7 @@ const believingStates: Readonly<Record<string, string>> = {
 /** A shorter overlap is just a notification in flight. Figures and outcomes mention it only if it does harm. */
 export const noticeableMs = 500;
 
-export interface BeliefInterval extends Interval {
-  who: string;
+export interface BeliefInterval extends GateBelief {
   /** The step at which it begins. */
   seq: number;
 }
@@ -33,8 +33,8 @@ export interface BeliefInterval extends Interval {
 export function beliefsOf(trace: Trace, machine: string): BeliefInterval[] {
   const state = believingStates[machine] ?? 'held';
   const deaths = faultRecordsOf(trace).filter((record) => killed(record) !== undefined);
-  const beliefs: BeliefInterval[] = [];
-  const latest = new Map<string, { belief: BeliefInterval; endSeq: number }>();
+  const beliefs: (Interval & { who: string; seq: number })[] = [];
+  const latest = new Map<string, { belief: Interval; endSeq: number }>();
   for (const { seq, atMs, actor, to } of stepsOf(trace, machine)) {
     const last = latest.get(actor);
     const believed = last !== undefined && seq < last.endSeq;
@@ -47,32 +47,7 @@ export function beliefsOf(trace: Trace, machine: string): BeliefInterval[] {
     latest.set(actor, { belief, endSeq: death?.seq ?? Infinity });
     beliefs.push(belief);
   }
-  return beliefs;
-}
-
-export interface Overlap extends Interval {
-  /** The beliefs at its start. The last one is the one too many. */
-  beliefs: readonly BeliefInterval[];
-}
-
-/**
- * @param beliefs in the order in which they begin.
- * @returns the intervals with more than `permits` beliefs at once. One may begin at the instant another ends.
- */
-export function findOverlaps(beliefs: readonly BeliefInterval[], permits = 1): Overlap[] {
-  const overlaps: Overlap[] = [];
-  let current: BeliefInterval[] = [];
-  for (const belief of beliefs) {
-    const { fromMs } = belief;
-    if (belief.toMs === fromMs) continue;
-    current = [...current.filter(({ toMs }) => toMs > fromMs), belief];
-    if (current.length <= permits) continue;
-    const { toMs } = current.toSorted((a, b) => b.toMs - a.toMs || 0)[permits]!;
-    const last = overlaps.at(-1);
-    if (last && last.toMs >= fromMs) last.toMs = Math.max(last.toMs, toMs);
-    else overlaps.push({ fromMs, toMs, beliefs: current });
-  }
-  return overlaps;
+  return beliefs.map((belief) => byTime({ ...belief, key: belief.who }));
 }
 
 /** @returns how long an interval lasts within the trace. */
@@ -80,16 +55,20 @@ export function lengthIn(trace: Trace, { fromMs, toMs }: Interval): number {
   return Math.min(toMs, endMsOf(trace)) - fromMs;
 }
 
+/** @param holdings in order. */
+export function grantsFrom(holdings: readonly Holding[]): GateGrant[] {
+  return holdings.map(({ participant: who, fromMs, toMs }) => byTime({ who, key: who, fromMs, toMs }));
+}
+
 /**
  * @param holdings in order.
- * @returns from the end of each of a participant's holdings to its next one: a belief during this time is false.
+ * @returns the times at which a participant would be wrong to believe that it holds, or to work as if it did.
  */
 export function lapsesOf(trace: Trace, who: string, holdings: readonly Holding[]): Interval[] {
-  const own = holdings.filter(({ participant }) => participant === who);
   // A client that closes its session knows that the lock goes with it, a moment before the answer comes.
   const closesMs = stepsOf(trace, `${who}/session`).find(({ event }) => event.type === 'close')?.atMs ?? Infinity;
-  let lostMs = 0;
-  return own
-    .map(({ toMs }, at) => ({ fromMs: (lostMs = Math.max(lostMs, toMs)), toMs: own[at + 1]?.fromMs ?? Infinity }))
-    .filter(({ fromMs, toMs }) => fromMs <= toMs && fromMs < closesMs);
+  const always = byTime({ who, key: who, fromMs: 0, toMs: Infinity });
+  return falsePartsOf([always], grantsFrom(holdings))
+    .filter(({ fromMs }) => fromMs < closesMs)
+    .map(({ fromMs, toMs }) => ({ fromMs, toMs }));
 }
