@@ -8,4 +8,4 @@ export type { CallsResult } from './calls/result.ts';
 export type { TryCallsOptions } from './calls/virtual/options.ts';
 export { startService } from './calls/start-service.ts';
 export type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
-export type { RequestList, ServiceRequest } from './calls/request-log.ts';
+export type { ListedRequest, RequestList, ServiceRequest } from './calls/request-log.ts';

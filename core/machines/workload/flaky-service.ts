@@ -72,11 +72,12 @@ interface FlakyServiceContext extends FlakyServiceInput {
   /** Calls that arrived or finished while it hung and are still unanswered, oldest first. */
   held: readonly Held[];
   /** Failures that are due whatever the probability, in order. */
-  toFail?: readonly Omit<FailsNext, 'type'>[];
+  toFail?: readonly (Doom & { calls: number })[];
 }
 
 /** With a `status`, the call is going to fail. */
-type Held = Asking & Pick<Call, 'payload'> & { isDone?: true; status?: number | undefined };
+type Doom = { status?: number | undefined; retryAfterMs?: number | undefined };
+type Held = Asking & Pick<Call, 'payload'> & Doom & { isDone?: true };
 
 type Asked = { type: 'call' } & Asking;
 /** This many of the oldest hanging calls are answered after all. */
@@ -88,7 +89,7 @@ type Broke = { type: 'broke'; failsHeld?: true };
 type Slow = { type: 'slow'; serviceMs: number };
 /** From now on a call fails with this probability. */
 type Fails = { type: 'fails'; failing: number };
-type FailsNext = { type: 'failsNext'; calls: number; status: number };
+type FailsNext = { type: 'failsNext'; calls: number; status: number; retryAfterMs?: number };
 
 type FlakyServiceEvent =
   | Asked
@@ -116,7 +117,7 @@ type FlakyServiceEffect =
   | Post<Connected>
   | Post<{ type: 'refused'; call: string; of: 'connect' }>
   | Post<{ type: 'answered'; call: string; value?: string }>
-  | Post<{ type: 'refused'; call: string; error: ServiceError; definite: boolean; status?: number }>;
+  | Post<{ type: 'refused'; call: string; error: ServiceError; definite: boolean } & Doom>;
 
 type ServiceError = 'broken' | 'refused';
 
@@ -134,15 +135,15 @@ export const flakyServiceMachine = setup({
     draw: act((): Step => emits({ type: 'draw' })),
     note: act(({ failing }, { draw }: { draw: number }) => updates({ wellFor: successesBeforeFailure(failing, draw) })),
     serve: act((context, event: Asked) => {
-      const { status, ...counts } = admit(context);
-      const { change, effects } = serve(context, [status ? { ...event, status } : event]);
+      const { doom, ...counts } = admit(context);
+      const { change, effects } = serve(context, [doom ? { ...event, ...doom } : event]);
       return { change: { ...counts, ...change }, effects };
     }),
     fail: act((context, { call, from }: Asked) =>
       context.isHttp ? serve(context, [{ call, from, status: unavailableStatus }]) : emits(refused({ call, from })),
     ),
-    failNext: act(({ toFail = [] }, { calls, status }: FailsNext) =>
-      updates({ toFail: [...toFail, { calls, status }] }),
+    failNext: act(({ toFail = [] }, event: FailsNext) =>
+      updates({ toFail: [...toFail, { calls: event.calls, ...doomOf(event) }] }),
     ),
     answer: act((context, event: Worked | Settled) => {
       const { done, serving } = finish(context, idOf(event));
@@ -172,8 +173,8 @@ export const flakyServiceMachine = setup({
       emits(post(from, { type: 'refused', call, of: 'connect' })),
     ),
     hold: act((context, { call, from }: Asked) => {
-      const { status, ...counts }: Admission = context.isHttp || context.toFail?.length ? admit(context) : {};
-      return updates({ ...counts, held: appended(context.held, { call, from, ...(status && { status }) }) });
+      const { doom, ...counts }: Admission = context.isHttp || context.toFail?.length ? admit(context) : {};
+      return updates({ ...counts, held: appended(context.held, { call, from, ...doom }) });
     }),
     thaw: act((context, { calls }: Thawed) => answerHeld(context, calls)),
     forget: act((): Step => updates({ serving: [], held: [] })),
@@ -241,19 +242,23 @@ function successesBeforeFailure(failing: number, draw: number): number {
   return failing >= 1 ? 0 : Math.floor(naturalLog(1 - draw) / naturalLog(1 - failing));
 }
 
-type Admission = Partial<Pick<FlakyServiceContext, 'wellFor' | 'toFail'>> & Pick<Held, 'status'>;
+type Admission = Partial<Pick<FlakyServiceContext, 'wellFor' | 'toFail'>> & { doom?: Doom };
 
-/** Counts a call that arrives. @returns the new counts, and the call's `status` if it is to fail. */
+function doomOf({ status, retryAfterMs }: Doom): Doom {
+  return { ...(status && { status }), ...(retryAfterMs && { retryAfterMs }) };
+}
+
+/** Counts a call that arrives. @returns the new counts, and how the call is to fail, if it is. */
 function admit({ toFail = [], wellFor, failing, isHttp }: FlakyServiceContext): Admission {
   const next = toFail[0];
   if (next)
     return {
-      status: next.status,
+      doom: doomOf(next),
       toFail: next.calls > 1 ? toFail.with(0, { ...next, calls: next.calls - 1 }) : toFail.slice(1),
     };
   // It can't draw while it hangs, so the next failure follows at the mean distance.
   return isHttp && wellFor === 0
-    ? { status: unavailableStatus, wellFor: Math.round(1 / failing) - 1 }
+    ? { doom: { status: unavailableStatus }, wellFor: Math.round(1 / failing) - 1 }
     : { wellFor: wellFor - 1 };
 }
 
@@ -273,7 +278,7 @@ function serve(context: FlakyServiceContext, calls: readonly Held[]): Step {
     forwardsAs && !status
       ? { ...(rest.payload && rest), type: 'call', call, from: forwardsAs, ...routeOf(index) }
       : { type: 'work', id: call, forMs: serviceMs, ...(status && { status }) };
-  const begun = calls.filter(takesTime).map(({ call, from, status }) => ({ call, from, ...(status && { status }) }));
+  const begun = calls.filter(takesTime).map((held) => ({ call: held.call, from: held.from, ...doomOf(held) }));
   return {
     change: { serving: serving.concat(begun), started: started + begun.length },
     effects: calls.map((call, index) => (takesTime(call) ? begin(call, index) : answered(call))),
@@ -300,11 +305,11 @@ function replyTo(asking: Held, event: Worked | Settled, waitMs = 0): FlakyServic
   });
 }
 
-function answered({ call, from, status }: Held, value?: string): FlakyServiceEffect {
-  if (status) return refused({ call, from, status });
-  return post(from, { type: 'answered', call, ...(value && { value }) });
+function answered(held: Held, value?: string): FlakyServiceEffect {
+  if (held.status) return refused(held);
+  return post(held.from, { type: 'answered', call: held.call, ...(value && { value }) });
 }
 
-function refused({ call, from, status }: Held, error: ServiceError = 'broken'): FlakyServiceEffect {
-  return post(from, { type: 'refused', call, error, definite: error === 'refused', ...(status && { status }) });
+function refused({ call, from, ...held }: Held, error: ServiceError = 'broken'): FlakyServiceEffect {
+  return post(from, { type: 'refused', call, error, definite: error === 'refused', ...doomOf(held) });
 }

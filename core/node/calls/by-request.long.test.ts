@@ -74,7 +74,7 @@ describe.each([inVirtualTime, overHttp])('%o', (run) => {
     const { value, requests, result } = await run(api, (url) => send(`${url}/a?b=secret`), { answer: (seen) => seen });
     const headers = { authorization: 'secret' };
     expect(value).toMatchObject({ method: 'PUT', url: '/a?b=secret', headers, body: 'secret é\r\n0\r\n' });
-    expect(requests).toEqual([value]);
+    expect(requests).toEqual([{ ...value, sentMs: 0, endedMs: expect.any(Number), status: 200 }]);
     expect(result.trace + JSON.stringify(result)).not.toContain('secret');
   });
 

@@ -51,12 +51,12 @@ export function callsPage(given: SeenRun, story?: CallsStory, failure?: string):
   if (size > 0 && size <= mostInSequence && (knowsMore || setup!.offsetMs !== undefined)) {
     const { sequence, shown } = diagramOf(given, story ?? { steps: seenSteps(given), spans: [] }, mostRows.page);
     const steps = shown.map(({ text, row }) => ({ text: `${text}.`, row }));
-    return stepsPage(sequence, steps, titleOf(given), captionsOf(given, failure).join(' '));
+    return stepsPage(sequence, steps, titleOf(given), captionOf(given, failure));
   }
   const played = judgeCalls(run!.trace, true, setup!.offsetMs);
   const shown = setup!.offsetMs === undefined ? textRun(played) : onTestClock(played);
   const view = size > mostInSequence || setup!.offsetMs !== undefined ? 'timeline' : 'messages';
-  if (failure === undefined || played.script.expects.length > 0)
+  if (failure === undefined || verdictOfCalls(played).status === 'broken')
     return steppablePage(staticView(shown, { view }), shown.lead);
   const title = titleOf(given);
   const shownView = staticView({ ...shown, title }, { view });
@@ -72,9 +72,8 @@ export function callsPicture(played: SeenRun, story: CallsStory, failure: string
   if (ownRequestsOf(played.run!.trace).size === 0) return undefined;
   const { sequence } = diagramOf(played, story, mostRows.picture);
   const title = sequence.rows.some(isDecisive) ? summaryOf(verdictOfCalls(played)) : titleOf(played);
-  const claims = captionsOf(played, failure)
-    .filter((text) => text !== title)
-    .map((text, at): SequenceOutcome => ({ text, look: at === 0 ? 'harm' : 'plain' }));
+  const text = captionOf(played, failure);
+  const claims: SequenceOutcome[] = text === title ? [] : [{ text, look: 'harm' }];
   return markupOf(svgFile(sequenceDrawings({ ...sequence, claims })('wide'), { title, heading: title }));
 }
 
@@ -82,13 +81,14 @@ function titleOf(played: TextRun): string {
   return `Requests to ${serviceNamesOf(played).inSentence}${played.setup!.offsetMs === undefined ? '' : ' during the test'}`;
 }
 
-/** Advice about a run that holds would distract from a failure, and without an expectation it would only say that nothing goes wrong. */
-function captionsOf(played: TextRun, failure: string | undefined): string[] {
+/**
+ * A figure carries one verdict: its own run's if that run is broken or has failed the test, and otherwise the test's. What a
+ * test left untested by failing early would only distract from its failure.
+ */
+function captionOf(played: TextRun, failure: string | undefined): string {
   const verdict = verdictOfCalls(played);
   const why = summaryOf(verdict);
-  if (failure === undefined || failure.endsWith(why)) return [why];
-  if (verdict.status !== 'holds') return [failure, why];
-  return played.script.expects.length > 0 ? [failure, why.split(/(?<=\.) /)[0]!] : [failure];
+  return failure === undefined || verdict.status === 'broken' || failure.endsWith(why) ? why : failure;
 }
 
 function diagramOf(

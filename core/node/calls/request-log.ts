@@ -1,6 +1,8 @@
 /** The requests that a test can read. They stay out of traces, since headers and bodies may have credentials. */
+import { ownRequestsOf } from '../../analysis/facts/requests.ts';
+import type { CallsRun } from '../../authoring/language/own-code/calls-run.ts';
 
-/** A request, as `requests()` lists it, and as the functions `answer` and `chunks` get it. */
+/** A request, as the functions `answer` and `chunks` get it. */
 export interface ServiceRequest {
   /** The HTTP method. */
   readonly method: string;
@@ -15,10 +17,20 @@ export interface ServiceRequest {
   readonly body: string;
 }
 
+/** A request as `requests()` lists it: a {@link ServiceRequest}, with what has become of it so far. */
+export interface ListedRequest extends ServiceRequest {
+  /** When it was sent, in milliseconds since your code's first request. */
+  readonly sentMs: number;
+  /** When its response ended or its connection closed, on the same clock. It is undefined while the request is open. */
+  readonly endedMs: number | undefined;
+  /** The HTTP status that your code got. It is undefined if no response has begun to arrive. */
+  readonly status: number | undefined;
+}
+
 /** The method that lists a service's requests. Both a running service and a verdict on an HTTP client have it. */
 export interface RequestList {
   /** Lists the requests that reached the service, in the order sent, without those that were dropped or refused during a kill. */
-  requests(): ServiceRequest[];
+  requests(): ListedRequest[];
 }
 
 /** @returns a request's target without its query, and without the user and password that a proxy's client may put in it. */
@@ -31,6 +43,7 @@ const keptBodiesMb = 16;
 
 export class RequestLog {
   readonly #requests = new Map<string, ServiceRequest>();
+  readonly #answers = new Map<string, Pick<ListedRequest, 'status'>>();
   #spareBytes = keptBodiesMb * 2 ** 20;
 
   /** @returns whether there is room for this much more of a body. */
@@ -40,8 +53,9 @@ export class RequestLog {
     return true;
   }
 
-  add(id: string, request: ServiceRequest): void {
+  add(id: string, request: ServiceRequest, answer: Pick<ListedRequest, 'status'>): void {
     this.#requests.set(id, request);
+    this.#answers.set(id, answer);
   }
 
   get(id: string): ServiceRequest | undefined {
@@ -56,9 +70,18 @@ export class RequestLog {
     return first.method === second.method && first.url === second.url && first.body === second.body;
   }
 
-  /** @param lost the ids of the requests to leave out. */
-  list(lost: ReadonlySet<string>): ServiceRequest[] {
-    return [...this.#requests].flatMap(([id, request]) => (lost.has(id) ? [] : request));
+  /** @returns the requests that have reached the service in this run. */
+  list(run: CallsRun): ListedRequest[] {
+    const all = [...ownRequestsOf(run.end()).values()];
+    const sinceFirst = (atMs: number): number => Math.round(atMs - all[0]!.sent.atMs);
+    return all.flatMap(({ id, sent, ended }) => {
+      const request = this.#requests.get(id);
+      if (!request || run.lostRequests.has(id)) return [];
+      // Spreading the request would lose the getter of a body that wasn't kept.
+      const copy = Object.defineProperties({}, Object.getOwnPropertyDescriptors(request)) as ServiceRequest;
+      const { status } = this.#answers.get(id)!;
+      return Object.assign(copy, { sentMs: sinceFirst(sent.atMs), endedMs: ended && sinceFirst(ended.atMs), status });
+    });
   }
 }
 

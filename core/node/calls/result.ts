@@ -11,7 +11,7 @@ import { notTested, wordsOf, type Gap, type Verdict } from '../../text/verdict.t
 import { writeTrace } from '../../trace/ndjson.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
 import { callsPage } from './calls-pictures.ts';
-import type { RequestList, ServiceRequest } from './request-log.ts';
+import type { ListedRequest, RequestList } from './request-log.ts';
 
 /** The verdict on an HTTP client, from {@link tryCalls} or from a service's `verdict()`. */
 export interface CallsResult extends RequestList {
@@ -37,7 +37,7 @@ export interface CallsResult extends RequestList {
 }
 
 export interface LoggedRun extends SeenRun {
-  requests: readonly ServiceRequest[];
+  requests: readonly ListedRequest[];
   /** The status of an answer in which the code looked for a `Retry-After` that wasn't there. */
   lackedRetryAfter?: number | undefined;
 }
@@ -79,7 +79,7 @@ function publish(
   remarks: readonly (string | undefined)[],
   facts: Pick<CallsResult, 'story' | 'fault' | 'figure'>,
   traceOf: () => string,
-  requests: readonly ServiceRequest[],
+  requests: readonly ListedRequest[],
 ): CallsResult {
   const { status } = verdict;
   const why = [wordsOf(verdict), ...remarks].filter(Boolean).join(' ');

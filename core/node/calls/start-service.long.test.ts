@@ -121,3 +121,32 @@ test('takes a fault when an expectation names a time', async () => {
   await api.fault('api fails the next 1 call');
   expect((await fetch(api.url)).status).toBe(503);
 });
+
+test('a test chooses a Retry-After, and requests() has the times and statuses', async () => {
+  const api = await started('app calls api. api takes 30 ms');
+  await api.fault('api fails the next 2 calls with 429 and Retry-After 7 s. api fails the next call with 503');
+  const waits: (string | null)[] = [];
+  for (let sent = 0; sent < 4; sent++) waits.push((await fetch(api.url)).headers.get('retry-after'));
+  expect(waits).toEqual(['7', '7', null, null]);
+  const requests = api.requests();
+  expect(requests.map(({ status }) => status)).toEqual([429, 429, 503, 200]);
+  expect(requests[0]!.sentMs).toBe(0);
+  for (const [at, { sentMs, endedMs }] of requests.entries()) {
+    expect(endedMs! - sentMs).toBeGreaterThanOrEqual(30);
+    expect(sentMs).toBeGreaterThanOrEqual(requests[at - 1]?.endedMs ?? 0);
+  }
+  expect((await api.verdict()).story).toContain('gets 429 for request 1, with Retry-After 7 s');
+  await expect(api.fault('api fails the next call with 429 and Retry-After 500 ms')).rejects.toThrow('whole number');
+});
+
+test.each(['api serves 2 calls at a time', 'api allows 2 calls a minute'])('fault() takes “%s”', async (limit) => {
+  const api = await started('app calls api. api takes 1 min');
+  await expect(api.fault(`2 s: ${limit}`)).rejects.toThrow('can’t have a time');
+  const fault = await api.fault(limit);
+  await expect(api.fault(limit.replace('2', '3'))).rejects.toThrow('has such a limit already');
+  const first = await Promise.any([1, 2, 3].map(() => fetch(api.url)));
+  expect([first.status, first.headers.has('retry-after')]).toEqual([429, true]);
+  expect(api.requests().map(({ status }) => status)).toEqual([undefined, undefined, 429]);
+  await expect(fault.heal()).rejects.toThrow('can’t be healed');
+  await expect(api.fault(limit)).rejects.toThrow('or put it in the scenario');
+});

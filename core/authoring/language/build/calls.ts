@@ -246,9 +246,9 @@ export function calledService(target: string, resources: readonly Participant[])
 function countedFailures({ atMs = 0, actions }: Participant): Cue[] {
   return actions
     .filter((action) => action.does === 'failNext')
-    .map(({ count, status = unavailableStatus }) => ({
+    .map(({ count, status = unavailableStatus, retryAfterMs }) => ({
       atMs,
       to: 'service',
-      event: { type: 'failsNext', calls: count, status },
+      event: { type: 'failsNext', calls: count, status, ...(retryAfterMs && { retryAfterMs }) },
     }));
 }

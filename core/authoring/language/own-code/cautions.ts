@@ -36,7 +36,7 @@ export const busyStatuses: readonly number[] = [429, 503];
 
 /**
  * @param lacked the status of an answer in which the code looked for the header in vain.
- * @returns a sentence if the verdict might be different with that header, which only a rate limit sends.
+ * @returns a sentence if the verdict might be different with that header.
  */
 export function retryAfterCaution({ script, run }: TextRun, lacked: number | undefined): string | undefined {
   if (lacked !== undefined)

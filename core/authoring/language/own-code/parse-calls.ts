@@ -43,7 +43,7 @@ const observable =
   'Only requests and results can be seen, so write something like “expect at most 10 calls”, “expect no failed call” or “expect 1 charge”';
 
 const errorSentences =
-  'For errors, write “fails the next 2 calls with 500”, “fails 100 % of calls for 5 s” (503) or “allows 1 call a second” (429)';
+  'For errors, write “fails the next 2 calls with 500”, “fails the next call with 429 and Retry-After 2 s”, “fails 100 % of calls for 5 s” (503) or “allows 1 call a second” (429)';
 
 /** @param unparsed the parser's own diagnostics, whose codes tell an expectation from other lines. */
 function withAdvice(

@@ -47,7 +47,7 @@ export type Action =
   /** A service's latency or failure rate, which reverts after `forMs`. */
   | { does: 'last'; ms: number; forMs?: number }
   | { does: 'fail'; calls: number; of: number; forMs?: number }
-  | { does: 'failNext'; count: number; status?: number | undefined }
+  | { does: 'failNext'; count: number; status?: number | undefined; retryAfterMs?: number }
   /** The calls by which a half-open breaker decides. */
   | { does: 'probe'; count: number }
   | { does: 'slowCall'; ms: number }
@@ -82,7 +82,12 @@ const callsPer =
     ...(isRandom && { isRandom }),
   });
 const failShare = (calls: number, forMs?: number): Action => ({ does: 'fail', calls, of: 100, forMs });
-const failNext = (count: number, status?: number): Action => ({ does: 'failNext', count, status });
+const failNext = (count: number, status?: number, retryAfterMs?: number): Action => ({
+  does: 'failNext',
+  count,
+  status,
+  ...(retryAfterMs !== undefined && { retryAfterMs }),
+});
 const serve = (count: number): Action => ({ does: 'serve', count });
 const rateOf =
   (does: 'allow' | 'pace', perMs: number) =>
@@ -221,6 +226,16 @@ export const actionForms: readonly Form<Action>[] = [
   action('fail next {count} call with {count}', 'fails the next 2 calls with 500', failNext),
   action('fail next call', 'fails the next call', () => failNext(1)),
   action('fail next call with {count}', 'fails the next call with 500', (status) => failNext(1, status)),
+  action(
+    'fail next {count} call with {count} and retry-after {time}',
+    'fails the next 2 calls with 429 and Retry-After 2 s',
+    failNext,
+  ),
+  action(
+    'fail next call with {count} and retry-after {time}',
+    'fails the next call with 429 and Retry-After 2 s',
+    (status, ms) => failNext(1, status, ms),
+  ),
   action(
     'open at {share} of at least {count} call in {time} for {time}',
     'opens at 50 % of at least 20 calls in 60 s for 30 s',

@@ -65,6 +65,8 @@ export function checkAction(action: Action): void {
     throw exceeds(`${action.calls} of ${action.of} calls can’t fail`);
   if (action.does === 'failNext' && action.status !== undefined && (action.status < 400 || action.status > 599))
     throw exceeds(`A call fails with a status from 400 to 599, not ${action.status}`);
+  if (action.does === 'failNext' && (action.retryAfterMs === 0 || (action.retryAfterMs ?? 0) % 1000 !== 0))
+    throw exceeds(`Retry-After is a whole number of seconds, at least 1, not ${formatTime(action.retryAfterMs!)}`);
   if (action.does === 'take' && action.leaseMs !== undefined) checkTtl(action.leaseMs);
   if ('ms' in action && action.ms > limits.runMs) throw exceeds(runTooLong);
   if (!('everyMs' in action) || action.everyMs === undefined) return;

@@ -162,8 +162,10 @@ export function parseSubjects(tokens: readonly Token[]): { subjects: string[]; i
 
 function splitClauses(tokens: readonly Token[]): Token[][] {
   const clauses: Token[][] = [[]];
-  for (const token of tokens)
-    if (![',', 'and', 'then'].includes(token.text)) clauses.at(-1)!.push(token);
+  // In `fails the next call with 429 and Retry-After 2 s`, the header belongs to the status.
+  for (const [at, token] of tokens.entries())
+    if (![',', 'and', 'then'].includes(token.text) || tokens[at + 1]?.text === 'retry-after')
+      clauses.at(-1)!.push(token);
     else if (clauses.at(-1)!.length > 0) clauses.push([]);
   // In `takes /customers and then /orders`, the second clause borrows the verb of the first.
   for (const [at, clause] of clauses.entries()) {

@@ -88,7 +88,7 @@ export const synonyms: readonly Edit[] = [
 /** Words that only point to a form. They choose a hint, and never make a suggestion. */
 export const relatedWords: readonly Edit[] = [
   edit('capacity|concurren\\w+|bulkhead|pool|threads|connections|handles?|can do', 'serves calls at a time'),
-  edit('rate[- ]?limit\\w*|429s?|bucket|quotas?', 'allows calls'),
+  edit('rate[- ]?limit\\w*|(?<!with )429s?|bucket|quotas?', 'allows calls'),
   edit('keys? (?:\\w+ )?(?:expire[sd]?|ttl)', 'keeps keys for'),
   edit('(?:pays? .*)?idempoten[\\w-]+', 'uses key'),
   edit('use(?= curator| kazoo)', 'client'),

@@ -21,13 +21,15 @@ import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { SendRecord, Trace } from '../../../trace/record.ts';
 import type { HttpAnswer } from '../http-answer.ts';
-import { RequestLog, type ServiceRequest } from '../request-log.ts';
+import { RequestLog, type ListedRequest, type ServiceRequest } from '../request-log.ts';
 import { SentBodies } from '../sent-bodies.ts';
 import {
   callEndsOf,
   earliestEndMs,
   examplesFor,
+  misplacedLimit,
   readFaults,
+  secondLimit,
   withDelay,
   withFaults,
   type AddedFault,
@@ -128,8 +130,8 @@ export class ServedRun {
     return Math.max(0, ...begun.map(({ toMs }) => toMs - this.#nowMs));
   }
 
-  get arrived(): ServiceRequest[] {
-    return this.log.list(this.#run.lostRequests);
+  get arrived(): ListedRequest[] {
+    return this.log.list(this.#run);
   }
 
   /** The current time, if a request is still open. */
@@ -179,7 +181,7 @@ export class ServedRun {
       splitsReply: answer.splitsReply,
       hasLostBody: identifiesCall && this.#bodies.sent(call.id, signature, hasBody, this.#nowMs),
     });
-    this.log.add(id, request.logged);
+    this.log.add(id, request.logged, answer);
     this.#noteSender(id, request);
     onAdmitted?.(id);
     this.#open.set(id, { call, request });
@@ -211,10 +213,13 @@ export class ServedRun {
   addFaults(text: unknown): () => number {
     const ends = callEndsOf(this.#text);
     const added = readFaults(text, this.#nextInstant(), ends);
+    const limit = added.find(({ isLimit }) => isLimit);
+    if (limit && this.#requests > 0) throw misplacedLimit(limit.what, 'the service has had a request already');
     try {
       this.#rewrite([...this.#faults, ...added]);
     } catch (error) {
       if (!(error instanceof CallsTextError)) throw error;
+      if (limit && error.code === 'duplicate') throw secondLimit(limit.what);
       // A list of faults without their sentences wouldn't help here.
       const isUnsupported = error.code === 'invalid-fault';
       const reason = isUnsupported ? `that can’t happen here; try ${examplesFor(String(text), ends)}` : error.reason;
@@ -364,6 +369,8 @@ export class ServedRun {
   }
 
   #heal(fault: AddedFault): number {
+    if (fault.isLimit)
+      throw new UsageError(`${formatValue(fault.what)} lasts as long as the service, so it can’t be healed`);
     const atMs = this.#nextInstant();
     const others = this.#faults.filter((other) => other !== fault);
     const held = this.#heldBy(fault);

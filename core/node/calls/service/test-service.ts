@@ -15,7 +15,8 @@ export interface TestService extends AsyncDisposable, RequestList {
   readonly url: string;
   /**
    * Injects or schedules faults, and rejects if one is invalid. A fault without a duration lasts until you heal it, but
-   * `fails the next 2 calls` can't be healed once it has begun. After a kill, `heal()` resolves when the port is open
+   * `fails the next 2 calls` can't be healed once it has begun. A limit, such as `serves 2 calls at a time`, must come
+   * before the first request, and lasts as long as the service. After a kill, `heal()` resolves when the port is open
    * again, and rejects if another program has taken it.
    *
    * @see docs/test/http-faults.md

@@ -13,7 +13,7 @@ import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
 import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks, type SuccessBody } from '../http-answer.ts';
-import { RequestLog, type ServiceRequest } from '../request-log.ts';
+import { RequestLog, type ListedRequest, type ServiceRequest } from '../request-log.ts';
 import { SentBodies, signatureOf } from '../sent-bodies.ts';
 import { SuccessBodies } from '../success-bodies.ts';
 import { clockPatches } from './fake-clocks.ts';
@@ -108,8 +108,8 @@ export class VirtualRun {
     return { hasGuessedCall: this.#calls.hasGuessed, requestOf: (id) => this.#log.get(id) };
   }
 
-  get arrived(): ServiceRequest[] {
-    return this.#log.list(this.#run.lostRequests);
+  get arrived(): ListedRequest[] {
+    return this.#log.list(this.#run);
   }
 
   /** Set if every call that got a 200 failed all the same, and not for an abort or a timeout. */
@@ -230,7 +230,7 @@ export class VirtualRun {
     });
     const pending = { ...request, answer, signature, hasConnected: !this.#run.isRefusing };
     this.#requests.set(id, pending);
-    if (arriving) this.#log.add(id, arriving);
+    if (arriving) this.#log.add(id, arriving, answer);
     if (this.#latest.has(call)) this.#latest.set(call, pending);
     this.#answered.delete(call);
     this.#ids.set(request, id);

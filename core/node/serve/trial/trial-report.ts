@@ -127,14 +127,10 @@ function titleOf({
   return `${write} after ${isLost(former) ? 'losing' : 'releasing'} ${lock}`;
 }
 
-function outcomesOf(
-  { trial, story }: Source,
-  { why, claims }: ShownVerdict,
-  { failure }: TestContext,
-): SequenceOutcome[] {
+function outcomesOf({ story }: Source, { why, claims }: ShownVerdict, { failure }: TestContext): SequenceOutcome[] {
+  // A figure carries one verdict: that of a broken check, or else the test's own.
+  if (failure !== undefined && story.lock === undefined) return [{ text: failure, look: 'harm' }];
   const lines = captionsOf({ why, claims }).slice(0, 6);
-  if (failure !== undefined && story.lock === undefined)
-    lines.unshift(failure, ...(why === '' && trial.claims.length > 0 ? ['No lock check is broken.'] : []));
   const hasFailed = why !== '' || failure !== undefined;
   return lines.map((text, at) => ({ text, look: at === 0 && hasFailed ? 'harm' : 'plain' }));
 }
