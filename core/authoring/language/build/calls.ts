@@ -28,6 +28,7 @@ import {
 } from './participants.ts';
 import { callPlanOf } from './call-plan.ts';
 import { withNetworkHops } from './network-hops.ts';
+import { forCallers } from './picture/for-callers.ts';
 import { healthCues, outageTypes, serviceStatesFor } from './service-outages.ts';
 import { latencyCues, mergeActors, serviceChanges, type BuiltSetup } from './setup.ts';
 
@@ -225,6 +226,7 @@ export function calledService(target: string, resources: readonly Participant[])
   const declarations = resources.filter(({ name }) => name === target);
   const setup: Omit<BuiltSetup, 'actors' | 'starts' | 'lanes'> = {
     served: 'service',
+    retouch: forCallers,
     cues: [
       ...latencyCues(declarations),
       ...serviceChanges(declarations, 'fail', (action) => ({

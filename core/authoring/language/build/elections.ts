@@ -10,6 +10,7 @@ import { elected } from '../../../pictures/timeline/lanes/lock.ts';
 import { obeys } from '../../../pictures/timeline/lanes/stored.ts';
 import { limits } from '../parse/limits.ts';
 import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
+import { forHolders } from './picture/for-holders.ts';
 import { electionLength, mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 
 /** Candidates in an election on ZooKeeper. The leader may write at intervals. */
@@ -35,6 +36,7 @@ export function electionSetup(participants: Participants): BuiltSetup {
   });
   return {
     holds: 'election',
+    retouch: forHolders,
     ...zooKeeperFaults(names, settings),
     ...electionLength(clients, sessionTimeoutMs, 'election', 'leading'),
     actors: {

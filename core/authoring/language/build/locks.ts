@@ -29,6 +29,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
+import { forHolders } from './picture/for-holders.ts';
 import { mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 import {
   lockAddress,
@@ -74,6 +75,7 @@ export function lockSetup(participants: Participants): BuiltSetup {
     permits,
     isGuarded: guard !== undefined,
     holds: 'lock',
+    retouch: forHolders,
     believer: hasOneLock ? 'lock' : 'errand',
     holdings: (run, path) => (path === undefined ? paths : [path]).flatMap((own) => holdingsAt(run, own)),
     deadlocks: (run) => deadlocksIn(run, names, locks, holdingsAt),

@@ -11,6 +11,7 @@ import type { Fault } from '../../../simulator/scenario/faults.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import { limits } from '../parse/limits.ts';
 import { findAction, findInAny, retriesOf, type Participants } from './participants.ts';
+import { forCallers } from './picture/for-callers.ts';
 import { latencyCues, type BuiltSetup } from './setup.ts';
 
 const defaultChargeMs = 100;
@@ -38,6 +39,7 @@ export function paymentSetup(participants: Participants): BuiltSetup {
   return {
     names,
     served: charging,
+    retouch: forCallers,
     actors: {
       ...asker('customer', `${name}/retry`, { patienceMs: 120_000, key }),
       ...stack(name, retryLayer(endpointLayer(api), policy), { callers: ['customer/asker'] }),

@@ -4,6 +4,7 @@ import { lookup, registered } from '../../../simulator/cast/registries.ts';
 import { harms } from '../../../pictures/timeline/lanes/bands.ts';
 import { entry, registration } from '../../../pictures/timeline/lanes/session.ts';
 import { findAction, rolesByPlace, type Participants } from './participants.ts';
+import { forHolders } from './picture/for-holders.ts';
 import { mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 
 /** Services that register in ZooKeeper, each with a client that looks it up. */
@@ -26,6 +27,7 @@ export function registrySetup({ clients, settings, names, naming }: Participants
   });
   return {
     holds: 'registrar',
+    retouch: forHolders,
     ...zooKeeperFaults([...names, ...names.map((name) => readerOf(name, names))], settings),
     roles: new Map(
       [...roles].flatMap(([name, role]) => [

@@ -38,6 +38,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
+import { forHolders } from './picture/for-holders.ts';
 import { electionLength, mergeActors, serviceAddress, type BuiltSetup } from './setup.ts';
 
 /** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL, or any lock with a TTL. */
@@ -61,6 +62,7 @@ export function serviceSetup(participants: Participants): BuiltSetup {
   const lapseMs = 2 * (rules.termMs ?? 10_000);
   return {
     believer: 'lock',
+    retouch: forHolders,
     ...(isElection
       ? { holds: 'election', ...electionLength(clients, lapseMs, 'caller', 'calling') }
       : { holds: 'lock', paths, ...programSetup(clients, lapseMs) }),

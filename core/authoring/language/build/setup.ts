@@ -1,4 +1,5 @@
 import type { BandOf, LaneOf, RunView } from '../../../pictures/timeline/run-view.ts';
+import type { Timeline } from '../../../pictures/timeline/timeline.ts';
 import type { Naming } from '../../../text/names.ts';
 import type { Actors } from '../../../kernel/actor.ts';
 import { cutOff, injectableKinds, type Fault } from '../../../simulator/scenario/faults.ts';
@@ -38,6 +39,8 @@ export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockM
   /** For the timeline, if it needs others than the stage does. */
   pictureLanes?: readonly LaneOf[];
   bands: readonly BandOf[];
+  /** Changes the timeline for its readers. The builder supplies it, so that a page loads only that of its own kind of run. */
+  retouch: (drawn: Timeline, participants: Participants, setup: Setup, run: RunView) => Timeline;
   /** The possible targets of a fault, besides servers. */
   names: readonly string[];
   faultTypes: readonly FaultSentence['type'][];
@@ -50,7 +53,7 @@ export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockM
     all?: readonly FaultAt[],
   ) => { faults?: Fault[]; cues?: Cue[] } | undefined;
   /** Validation that needs this kind's lazily loaded code. */
-  check?: (script: Script) => Diagnostic[];
+  check?: (script: Script, setup: Setup) => Diagnostic[];
   /** How long a service's lock lasts without a renewal, if there is a limit. */
   termMs?: number;
   /** ZooKeeper's `tickTime`, if the text sets it. */
@@ -101,7 +104,7 @@ interface Progress {
 }
 
 /** By default, a setup has the clients' names, one permit and no bands. */
-export type BuiltSetup = Partial<Setup> & Pick<Setup, 'actors' | 'starts' | 'lanes' | 'faultTypes'>;
+export type BuiltSetup = Partial<Setup> & Pick<Setup, 'actors' | 'starts' | 'lanes' | 'retouch' | 'faultTypes'>;
 
 export type SetupBuilder = (participants: Participants) => BuiltSetup;
 

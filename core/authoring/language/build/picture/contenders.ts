@@ -5,7 +5,6 @@ import { ground } from '../../../../pictures/timeline/spans.ts';
 import type { Setup } from '../setup.ts';
 
 export function withContenders(figure: Timeline, { holds, names, paths = [], permits }: Setup, run: RunView): Timeline {
-  if (holds === undefined) return figure;
   const harmers = new Set(figure.arrows.flatMap(({ from, tone }) => (tone === 'harm' ? from : [])));
   const isContender = ({ id }: Lane): boolean => names.includes(id);
   const lanes = figure.lanes.map((lane) =>
