@@ -17,6 +17,32 @@ const json = v.unknown() as v.GenericSchema<Json>;
 /** An event, an effect, a message, a fault: anything with a type, and fields of its own. */
 export const typedSchema: v.GenericSchema<Typed> = v.looseObject({ type: v.string() });
 
+const judgedRun = v.object({
+  calls: v.object({
+    begun: count,
+    succeeded: count,
+    retried: count,
+    failed: count,
+    cancelled: count,
+    failedIn: v.array(name),
+  }),
+  locks: v.optional(
+    v.array(
+      v.object({
+        path: v.optional(v.string()),
+        taken: count,
+        isContested: v.boolean(),
+        isTroubled: v.boolean(),
+        falseBeliefs: count,
+        overlaps: count,
+        gaps: v.array(name),
+      }),
+    ),
+  ),
+  unrecorded: v.array(v.picklist(['trimmed', 'dropped', 'silent', 'unobserved'])),
+  failures: v.array(v.object({ fromMs: instant, toMs: instant, lock: v.optional(v.string()) })),
+});
+
 export const headerSchema = v.object({
   schema: v.literal('zootrope-trace'),
   version: v.pipe(v.string(), v.regex(/^\d+\.\d+$/)),
@@ -52,9 +78,10 @@ export const headerSchema = v.object({
       zeroMs: v.number(),
       fromMs: instant,
       isObserved: v.boolean(),
-      locks: v.array(v.object({ path: v.string(), turns: count })),
+      locks: v.array(v.object({ path: v.string(), turns: count, machines: v.optional(v.array(name)) })),
       lock: v.optional(v.string()),
       pids: v.record(v.string(), v.array(count)),
+      judged: v.optional(judgedRun),
     }),
   ),
   world: v.picklist(['sim', 'live', 'tap']),

@@ -1,12 +1,13 @@
 /**
  * What a trace that was recorded in running programs shows. Every picture, sentence and verdict about such a trace is made from this.
  *
- * No period reaches into a gap, or back before the start of the history. Where there is no period, nothing is known.
+ * No period reaches into a gap, or back before the start of the history. Where there is no period, nothing is known. The
+ * exception is a failure that was kept whole: what was trimmed around it hides none of its beliefs and calls.
  */
 import { groupBy } from '../../collections/group-by.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { Trace } from '../../trace/record.ts';
+import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { accountOf, type Gate, type GateAccount } from './gate/account.ts';
 import { faultPeriodsOf } from './recording/fault-periods.ts';
 import { type GapPeriod, gapsIn } from './recording/gaps.ts';
@@ -19,7 +20,7 @@ import {
   type ZnodePeriod,
 } from './recording/lock.ts';
 import type { RecordedMachine } from './recording/machines.ts';
-import { outside, periodBetween, type RecordPlace } from './recording/periods.ts';
+import { outside, periodBetween, type RecordedPeriod, type RecordPlace } from './recording/periods.ts';
 import { processOf, type RecordedProcess } from './recording/process.ts';
 import { oncePerTrace, recordsOfKind } from './steps.ts';
 
@@ -52,11 +53,13 @@ const byName = new Intl.Collator('en', { numeric: true }).compare;
 export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   const { recording } = trace.header;
   const end = { atMs: trace.records.at(-1)?.atMs ?? 0, seq: Infinity };
-  const faults = faultPeriodsOf(recordsOfKind(trace, 'fault'), end);
+  const isHere = (lock: unknown): boolean => lock === undefined || lock === recording?.lock;
+  const faults = faultPeriodsOf(recordsOfKind(trace, 'fault'), end).filter(({ fault }) => isHere(fault['lock']));
+  const failures = keptFailuresOf(trace, end);
   const steps = recordsOfKind(trace, 'step');
   const sends = recordsOfKind(trace, 'send').filter(({ to }) => to === 'service');
   const recorded = gapsIn(faults);
-  const { start, isTrimmed } = historyStartOf(trace, recorded, sends[0]?.atMs ?? Infinity);
+  const { start, isTrimmed } = historyStartOf(trace, recorded, sends[0]?.atMs ?? Infinity, failures[0]?.fromMs);
   const gaps = [...(isTrimmed ? [gapBefore(start)] : []), ...recorded.filter(({ toMs }) => toMs > start.atMs)];
   const stepsBy = groupBy(steps, ({ actor }) => participantOf(actor));
   const sendsBy = groupBy(sends, ({ actor }) => participantOf(actor));
@@ -72,6 +75,7 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
           sends: sendsBy.get(name) ?? [],
           faults: faults.filter(({ fault }) => fault['process'] === name),
           gaps: gaps.filter(({ of, who = name }) => of !== 'server' && who === name),
+          failures,
         },
         end,
       ),
@@ -82,11 +86,9 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   const isElection = members.some(({ machine }) => machine === 'election');
   const serverGaps = gaps.filter(({ of, who }) => of === 'server' || (of !== 'calls' && who === undefined));
   const owners = ownersIn(steps);
-  const znodes = contendersOf(
-    recordsOfKind(trace, 'znode').filter(({ path }) => path.slice(0, path.lastIndexOf('/')) === recording?.lock),
-    owners,
-    end,
-  );
+  const changes = groupBy(recordsOfKind(trace, 'znode'), ({ path }) => isHere(path.slice(0, path.lastIndexOf('/'))));
+  const znodes = contendersOf(changes.get(true) ?? [], owners, end);
+  const [here, elsewhere] = [true, false].map((key) => new Set(changes.get(key)?.map(({ owner }) => owner)));
   const kind = isElection ? 'election' : permits > 1 ? 'semaphore' : 'lock';
   const gate = { path: recording?.lock ?? '', kind, permits } as const;
   const isObserved = recording?.isObserved ?? false;
@@ -102,6 +104,7 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
     holdings: outside(turnsOf(znodes, permits), serverGaps),
     expiries: recordsOfKind(trace, 'session')
       .filter(({ change, seq }) => change === 'expired' && seq > start.seq)
+      .filter(({ session }) => here!.has(session) || !elsewhere!.has(session))
       .map(({ atMs, seq, session }) => ({ atMs, seq, session, who: owners.get(session) })),
     account: accountOf(evidenceOf(gate, { processes, steps, server })),
     gaps,
@@ -109,10 +112,39 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   };
 });
 
-/** A client's trace has all its locks. @returns the machines, without the other locks and their elections. */
+/** @returns a recording's facts about another of its locks, without its calls. */
+export function recordingAt({ header, records }: Trace, lock: string): RecordingFacts {
+  const recording = { ...header.recording!, lock, fromMs: 0 };
+  const { machines } = recording.locks.find(({ path }) => path === lock) ?? {};
+  const own = new Set(machines);
+  const isNeeded = ({ kind, actor }: TraceRecord): boolean =>
+    kind === 'step' ? !machines || own.has(actor) : kind !== 'send' && kind !== 'arrive';
+  return recordingOf({ header: { ...header, recording }, records: records.filter(isNeeded) });
+}
+
+/** @returns in order, the stretches with the kept failures of the lock that is shown, and of the calls. */
+function keptFailuresOf({ header: { recording }, records }: Trace, end: RecordPlace): RecordedPeriod[] {
+  // The records at a failure's two ends belong to it, however their times were rounded.
+  const marginMs = 1;
+  return (recording?.judged?.failures ?? [])
+    .filter(({ lock }) => lock === undefined || lock === recording!.lock)
+    .map(({ fromMs, toMs }) => {
+      const from = records.findLast(({ atMs }) => atMs < fromMs - marginMs);
+      const to = records.find(({ atMs }) => atMs > toMs + marginMs);
+      const start = { atMs: Math.max(0, fromMs - marginMs), seq: from?.seq ?? -1 };
+      return periodBetween(start, to ? { atMs: toMs + marginMs, seq: to.seq } : end);
+    })
+    .sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** A trace may have several locks. @returns the machines, without those that belong only to the other locks. */
 function membersOf(trace: Trace): Omit<RecordedMachine, 'periods'>[] {
   const { cast = {}, recording } = trace.header;
   const all = Object.entries(cast).map(([address, member]) => ({ ...member, address }));
+  const listed = new Set(recording?.locks.flatMap(({ machines = [] }) => machines));
+  const own = new Set(recording?.locks.find(({ path }) => path === recording.lock)?.machines);
+  if (listed.size > 0) return all.filter(({ address }) => own.has(address) || !listed.has(address));
+  // Before version 1.7, a client's trace didn't say which machines belong together.
   const isOtherLock = (address = ''): boolean =>
     cast[address]?.machine === 'lock' && textOf(cast[address].input, 'path') !== recording?.lock;
   if (!all.some(({ address }) => isOtherLock(address))) return all;
@@ -133,6 +165,7 @@ function historyStartOf(
   { header, records }: Trace,
   gaps: readonly GapPeriod[],
   firstTryMs: number,
+  firstFailureMs = Infinity,
 ): Pick<RecordingFacts, 'start' | 'isTrimmed'> {
   const endMs = records.at(-1)?.atMs ?? 0;
   const firstMs = records.find((record) => record.kind !== 'step' || record.from !== null)?.atMs ?? 0;
@@ -140,7 +173,7 @@ function historyStartOf(
   const trimmed = gaps.filter(({ why }) => why === 'trimmed');
   const lockMs = trimmed.find(({ of, fromMs }) => of === 'lock' && fromMs <= keptMs)?.toMs ?? 0;
   const usedMs = 1000 * Math.floor(Math.max(firstMs, Math.min(lockMs, firstTryMs)) / 1000);
-  const atMs = Math.min(endMs, Math.max(keptMs, usedMs, lockMs <= firstTryMs ? lockMs : 0));
+  const atMs = Math.min(endMs, firstFailureMs, Math.max(keptMs, usedMs, lockMs <= firstTryMs ? lockMs : 0));
   return {
     start: { atMs, seq: records.findLast((record) => record.atMs < atMs)?.seq ?? -1 },
     isTrimmed: firstMs < atMs || trimmed.some(({ fromMs }) => fromMs < atMs),

@@ -295,8 +295,9 @@ const table = {
     meanings: [
       {
         in: ['watch'],
-        says: 'Shows and saves this lock instead of the busiest one. Give its whole path, including any chroot.',
+        says: 'Shows this lock instead of the first that came to harm, or the busiest. Give its whole path, including any chroot.',
       },
+      { in: ['check'], says: 'Judges only this lock of a recording.' },
       { in: ['open'], says: 'Reports only what is at or below this znode.' },
     ],
   },

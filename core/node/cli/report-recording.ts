@@ -1,30 +1,50 @@
-import { claimsOfRecording, type RecordingClaim } from '../../analysis/check/recording-claims.ts';
+import { falseBeliefJson } from '../../analysis/check/gate-story.ts';
+import { judgedLocksOf } from '../../analysis/check/judged-locks.ts';
+import { claimsOfRecording } from '../../analysis/check/recording-claims.ts';
 import { type RecordingFacts, recordingOf } from '../../analysis/facts/recording.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatFirst } from '../../text/sentence.ts';
-import { exitStatusOf, holdsUnless, wordsOf } from '../../text/verdict.ts';
+import { UsageError } from '../../text/usage-error.ts';
+import { exitStatusOf, wordsOf } from '../../text/verdict.ts';
 import type { Trace } from '../../trace/record.ts';
 import { writeOut } from '../wire/terminal.ts';
+import type { Options } from './options.ts';
 import { claimLine } from './report.ts';
 
 /** Prints the verdict of `check` on a recording of running programs. @returns the exit status. */
-export function reportRecording(trace: Trace, json: boolean | undefined): number {
+export function reportRecording(trace: Trace, { json, path }: Options): number {
   const facts = recordingOf(trace);
-  const judged = [...claimsOfRecording(facts), ...otherLocksClaim(trace, facts)];
+  const paths = judgedLocksOf(trace).flatMap((lock) => lock.path ?? []);
+  if (path !== undefined && !paths.includes(path))
+    throw new UsageError(
+      `the recording lists no lock ${path}${paths.length > 0 ? `; it has ${formatFirst(paths, 5)}` : ''}`,
+    );
+  const locks = judgedLocksOf(trace).flatMap((lock) =>
+    path === undefined || lock.path === path ? (lock.facts ?? []) : [],
+  );
+  const judged = claimsOfRecording(trace, path);
   const claims = judged.map(({ id, statement, verdict }) => ({
     id,
     statement,
     verdict: verdict.status,
     why: wordsOf(verdict),
   }));
-  const processes = facts.processes.map(({ name }) => name);
-  const notes = limitsOf(facts);
+  const processes = [...new Set([facts, ...locks].flatMap((each) => each.processes.map(({ name }) => name)))];
+  const notes = [...new Set(locks.flatMap(limitsOf))];
   if (json) {
-    const about = { world: trace.header.world, records: trace.records.length, processes, lock: facts.lock?.path };
-    writeOut(`${JSON.stringify({ ...about, claims, notes })}\n`);
+    const about = {
+      world: trace.header.world,
+      records: trace.records.length,
+      processes,
+      lock: path ?? facts.lock?.path,
+    };
+    const falseBeliefs = locks.flatMap(({ account }) =>
+      account.falseBeliefs.map((belief) => ({ path: account.gate.path, ...falseBeliefJson(belief, (atMs) => atMs) })),
+    );
+    writeOut(`${JSON.stringify({ ...about, claims, falseBeliefs, notes })}\n`);
   } else {
-    const length = formatDuration(facts.end.atMs - facts.start.atMs);
+    const length = formatDuration(facts.end.atMs - (trace.header.recording?.judged ? 0 : facts.start.atMs));
     const lines = [
       `A recording of ${formatFirst(processes, 6) || 'no process'} · ${length} · ${counted(trace.records.length, 'records')}`,
       ...claims.flatMap(({ why, ...claim }) => [claimLine(claim, process.stdout.isTTY), `  ${why}`]),
@@ -33,18 +53,6 @@ export function reportRecording(trace: Trace, json: boolean | undefined): number
     writeOut(`${lines.join('\n')}\n`);
   }
   return Math.max(...judged.map(({ verdict }) => exitStatusOf(verdict)));
-}
-
-/** Only one lock of a recording is judged. Another may have had two holders, so the recording as a whole must not pass. */
-function otherLocksClaim({ header }: Trace, { lock }: RecordingFacts): RecordingClaim[] {
-  const others = (header.recording?.locks ?? []).map(({ path }) => path).filter((path) => path !== lock?.path);
-  if (others.length === 0) return [];
-  const gap = {
-    code: 'other-locks',
-    says: `The programs also used ${formatFirst(others, 3)}, and only one lock of a recording is judged.`,
-    advice: 'To judge another, record it with watch --path LOCK.',
-  };
-  return [{ id: 'other-locks', statement: 'the other locks work too', verdict: holdsUnless([gap], '') }];
 }
 
 /** @returns what the claims don't cover, in sentences. */

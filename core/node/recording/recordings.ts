@@ -4,6 +4,7 @@ import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Trace } from '../../trace/record.ts';
 import type { Line } from '../../trace/recording/line.ts';
+import type { LockJudge } from '../../trace/recording/lock-tally.ts';
 import { Merger, type TraceQuery } from '../../trace/recording/merger.ts';
 import type { Observation } from '../../trace/recording/observation.ts';
 import { every, hostNowMs } from '../recorder/host-clock.ts';
@@ -40,8 +41,9 @@ const pruneMs = 1000;
 const mostEnded = 100;
 const mostEndedBytes = 16 << 20;
 
-export function followRecordings(folder: string): Recordings {
-  const merger = new Merger();
+/** @param judge judges every lock before its history is trimmed. */
+export function followRecordings(folder: string, judge?: LockJudge): Recordings {
+  const merger = new Merger({ judge });
   const sleeps = new HostSleeps();
   const tails = new Map<string, RecordingTail>();
   /** The size of each recording that has been read to its end, oldest first. */

@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { writeTrace } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
+import type { LockJudge } from '../../trace/recording/lock-tally.ts';
 import { followRecordings } from '../recording/recordings.ts';
 import { temporaryFolder } from '../recording/temporary-folder.ts';
 import { observeServer, type ServerAccess, type ServerObserver } from './observe-server.ts';
@@ -28,16 +29,15 @@ export interface ProgramWatch {
 const lingerMs = 3000;
 const lingerPollMs = 50;
 
-/** @param defaultLock the lock to show unless the page chooses one; by default, the busiest. */
-export function startWatching(defaultLock: string | undefined): ProgramWatch {
+/** @param defaultLock the lock to show unless the page chooses one; by default, the first that came to harm, or else the busiest. */
+export function startWatching(defaultLock: string | undefined, judge: LockJudge): ProgramWatch {
   const folder = temporaryFolder();
-  const recordings = followRecordings(folder);
+  const recordings = followRecordings(folder, judge);
   const status: WatchStatus = { runId: randomUUID(), isExample: false };
   let observer: ServerObserver | undefined;
   let page: PageServer | undefined;
   let stopping: Promise<void> | undefined;
 
-  const traceOf = (path = defaultLock): Trace => recordings.trace(path === undefined ? {} : { path });
   // A process that outlives the program may begin a new file at any moment.
   const removeFolder = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   process.once('exit', removeFolder);
@@ -63,7 +63,7 @@ export function startWatching(defaultLock: string | undefined): ProgramWatch {
       status.isExample = answerExample !== undefined;
       page = await servePage(port, {
         status: () => status,
-        trace: (lock) => writeTrace(traceOf(lock)),
+        trace: (path = defaultLock) => writeTrace(recordings.trace({ path })),
         answer: answerExample ?? (() => false),
       });
       return page.url;
@@ -74,7 +74,7 @@ export function startWatching(defaultLock: string | undefined): ProgramWatch {
       const running = recordings.running();
       await (stopping ??= stopRecording());
       status.exit = exit;
-      return { trace: traceOf(), running };
+      return { trace: recordings.trace({ path: defaultLock, everyLock: true }), running };
     },
     saved(file) {
       status.out = file;

@@ -33,7 +33,7 @@ export function narrativeOf(trace: Trace, isLive = false): Narrative {
     words,
     standings: new Map(facts.processes.map((process) => [process, standingsOf(facts, process)])),
     passages: passagesOf(tellRecording(facts), words),
-    claims: claimsOfRecording(facts),
+    claims: claimsOfRecording(trace),
   };
 }
 

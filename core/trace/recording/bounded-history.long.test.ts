@@ -2,6 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { participantOf } from '../participant-of.ts';
 import type { RecordingGap, Trace, TraceRecord } from '../record.ts';
+import { BoundedHistory } from './bounded-history.ts';
+import type { Entry } from './entry.ts';
+import { Landmarks } from './landmarks.ts';
+import { ProcessLife } from './process-life.ts';
 import { Scene, timeoutMs, type ScriptedProcess, type ScriptedSession, type ScriptedTurn } from './fixtures/scene.ts';
 
 interface Player {
@@ -201,4 +205,32 @@ test('thousands of processes, locks and unfinished calls leave a small trace', {
   expect(trace.header.recording!.locks.length).toBeLessThanOrEqual(32);
   expect(trace.records.length).toBeLessThan(6000);
   expect(gapsIn(trace).find(({ of }) => of === 'calls')).not.toHaveProperty('toMs');
+});
+
+test('an episode’s entries are read as often when 8,000 are pending as when 500 are', () => {
+  function readsPerEpisode(pending: number): number {
+    const history = new BoundedHistory({ budget: 300, landmarks: new Landmarks() });
+    const process = new ProcessLife(1, 0);
+    let reads = 0;
+    let id = 0;
+    const step = (index: number, from: string, to: string): Entry => ({
+      id: id++,
+      atMs: id,
+      place: { process, name: undefined, key: 'retry', machine: 'retry', input: {}, index },
+      get body() {
+        reads++;
+        return { kind: 'step' as const, event: { type: 'call' }, from, to, effects: [] };
+      },
+    });
+    for (let done = 0; done < 16_000; done += pending) {
+      const episodes = Array.from({ length: pending }, () => history.begin());
+      episodes.forEach((episode, index) => history.add(episode, step(index, 'idle', 'trying')));
+      episodes.forEach((episode, index) => {
+        history.add(episode, step(index, 'trying', 'idle'));
+        history.end(episode);
+      });
+    }
+    return reads / 16_000;
+  }
+  expect(readsPerEpisode(8000)).toBeLessThan(1.5 * readsPerEpisode(500));
 });

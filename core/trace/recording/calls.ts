@@ -2,9 +2,11 @@
 
 import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
-import { service, type Entry, type MachinePlace } from './entry.ts';
+import type { CallOutcome } from './call-outcome.ts';
+import { periodOf, service, type Entry, type MachinePlace } from './entry.ts';
 import type { AbandonedLine, TryLine } from './line.ts';
 import type { Scribe, Thread } from './machine-reader.ts';
+import { participantAt } from './roster.ts';
 
 export interface CallThread extends Thread {
   /** The latest step that emitted a message about the call, by the message's type and call. */
@@ -13,10 +15,13 @@ export interface CallThread extends Thread {
   tries: Map<string, Entry>;
   /** The participant whose lock it was made under, which matters if the process has sessions with several names. */
   name?: string | undefined;
+  hasFailedTry: boolean;
+  isCounted: boolean;
 }
 
 /** A call is remembered for a moment after its end, while its outcome or cancellation passes through the other policies. */
 const mostFinished = 50;
+const mostNamed = 50;
 
 function rootOf(call: string): string {
   const dot = call.indexOf('.');
@@ -43,10 +48,36 @@ export class Calls {
     const known = this.#running.get(root) ?? this.#finished.get(root);
     if (known) return known;
     const history = this.#scribe.histories.calls;
-    const thread: CallThread = { history, episode: history.begin(), causes: new Map(), tries: new Map() };
+    const thread: CallThread = {
+      history,
+      episode: history.begin(),
+      causes: new Map(),
+      tries: new Map(),
+      hasFailedTry: false,
+      isCounted: !isStart,
+    };
     this.#running.set(root, thread);
-    if (!isStart) this.finish(root);
+    if (isStart) this.#scribe.histories.callTally.begun++;
+    else this.finish(root);
     return thread;
+  }
+
+  /** Counts a call at the message that ends it, so that the count doesn't depend on what is kept. */
+  count(thread: CallThread, call: string, { outcome }: CallOutcome, place: MachinePlace): void {
+    if (thread.isCounted) return;
+    if (call !== rootOf(call)) return void (thread.hasFailedTry ||= outcome !== 'ok');
+    thread.isCounted = true;
+    const { callTally: tally, failedCalls } = this.#scribe.histories;
+    if (outcome === 'cancelled') tally.cancelled++;
+    else if (outcome === 'ok') {
+      tally.succeeded++;
+      if (thread.hasFailedTry) tally.retried++;
+    } else {
+      tally.failed++;
+      const who = participantAt(place);
+      if (tally.failedIn.length < mostNamed && !tally.failedIn.includes(who)) tally.failedIn.push(who);
+      failedCalls.add({ ...periodOf(thread.episode), id: call, place: who, call: thread.episode });
+    }
   }
 
   /** Ends a call. The id of a try ends nothing. */

@@ -114,6 +114,10 @@ export class Contenders {
     }
   }
 
+  episodeAt(path: string, atMs: number): RecordedEpisode | undefined {
+    return this.#at(path, atMs)?.episode;
+  }
+
   askedToDelete(path: string, atMs: number): void {
     const contender = this.#at(path, atMs);
     if (contender) contender.release ??= { askedMs: atMs };

@@ -47,6 +47,8 @@ export interface RecordedEpisode {
   /** When it ended, if it has no entry for that because its process died. */
   endMs?: number;
   isKept: boolean;
+  /** The znode with which a turn has held its lock. Neither can be judged without the other. */
+  znode?: RecordedEpisode | undefined;
 }
 
 export function periodOf({ entries, endMs = -Infinity }: Pick<RecordedEpisode, 'entries' | 'endMs'>): HostPeriod {

@@ -56,6 +56,14 @@ export class LockReader implements MachineReader {
     if (/^(doubtful|lost)/.test(to) && topStateOf(to) !== topStateOf(from ?? '')) this.#markTrouble(turn.lock, at);
     const entry = this.#scribe.writeStep(turn, this.place!, step, this.#session?.causeOf(event));
     this.#session?.emitted(effects, entry);
+    if (at <= turn.lock.judging.untilMs) turn.lock.judging.hasLateSteps = true;
+    const znode = textOf(
+      effects.find(({ type }) => type === 'held'),
+      'path',
+    );
+    if (znode !== undefined) turn.episode.znode ??= turn.lock.contenders.episodeAt(znode, at);
+    if (to.startsWith('lost') && event.type !== 'closed')
+      this.#scribe.histories.losses.add({ id: String(entry.id), place: this.path, fromMs: at, toMs: at });
     if (isBetweenTurns(to)) this.#end();
   }
 

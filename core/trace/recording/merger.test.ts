@@ -286,7 +286,7 @@ describe('of several locks', () => {
     });
   });
 
-  test('one that was lost outlasts a stream of others, for ten minutes', () => {
+  test('one that was lost outlasts any stream of others', () => {
     const scene = new Scene();
     const ana = scene.start('ana');
     const session = ana.connect();
@@ -298,7 +298,7 @@ describe('of several locks', () => {
     ana.learnOfExpiry(ana.hold(ana.enter(ana.connect(), '/lost')));
     expect(isKeptAfterOthers('/soon')).toBe(true);
     scene.wait(11 * 60_000);
-    expect(isKeptAfterOthers('/late')).toBe(false);
+    expect(isKeptAfterOthers('/late')).toBe(true);
   });
 
   test('the shown one has the gap of a process that was seen only at another', () => {

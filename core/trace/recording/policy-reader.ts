@@ -2,6 +2,7 @@
 
 import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
+import { outcomeIn } from './call-outcome.ts';
 import type { Calls, CallThread } from './calls.ts';
 import { topStateOf, type MachinePlace } from './entry.ts';
 import type { MachineLine } from './line.ts';
@@ -50,11 +51,15 @@ export class PolicyReader implements MachineReader {
     thread?.causes.delete(keyOf(event));
     const step = { at, event, from: line.from, to, effects, set: line.set, cancelled: line.cancelled };
     const entry = this.#scribe.writeStep(thread ?? briefThread(this.#scribe.histories.calls), place, step, cause?.id);
-    for (const effect of effects) {
-      const about = textOf(effect, 'call');
+    for (const message of [event, ...effects]) {
+      const about = textOf(message, 'call');
       if (about === undefined) continue;
-      this.#calls.threadOf(about, false).causes.set(keyOf(effect), entry);
-      if (effect.type === 'settled') this.#calls.finish(about);
+      const own = this.#calls.threadOf(about, false);
+      const outcome = outcomeIn(message, event);
+      if (outcome) this.#calls.count(own, about, outcome, place);
+      if (message === event) continue;
+      own.causes.set(keyOf(message), entry);
+      if (message.type === 'settled') this.#calls.finish(about);
     }
     if (event.type === 'cancel' && call !== undefined) this.#calls.finish(call);
     this.state = to;

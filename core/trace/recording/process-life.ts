@@ -34,6 +34,7 @@ export class ProcessLife {
   readonly restartsMs = new Map<string, number>();
   end: { type: 'kill' | 'exit'; atMs: number } | undefined;
   #interruptions: ProcessInterruption[] = [];
+  readonly #unrecorded = new Set<RecordingGap['why']>();
   #lastLineMs: number;
   #aliveMs: number;
   #seenStoppedMs = -Infinity;
@@ -78,6 +79,17 @@ export class ProcessLife {
     return silence ? [...this.#interruptions, silence] : this.#interruptions;
   }
 
+  /** The time up to which its lines have certainly arrived. A main thread that writes promptly never has any on their way. */
+  get heardUntilMs(): number {
+    return this.end || (this.isPrompt && this.thread === 0 && !this.#isBehind) ? Infinity : this.#lastLineMs;
+  }
+
+  /** Why some of its records are missing. */
+  get unrecorded(): RecordingGap['why'][] {
+    const why = this.end ? undefined : this.#silence()?.why;
+    return [...this.#unrecorded, ...(why && why !== 'frozen' ? [why] : [])];
+  }
+
   /** Whether everything that it did in this period is known. */
   isRecorded(fromMs: number, toMs: number): boolean {
     return this.interruptions.every((each) => each.why === 'frozen' || each.toMs < fromMs || each.fromMs > toMs);
@@ -94,9 +106,18 @@ export class ProcessLife {
   }
 
   #interrupt(interruption: ProcessInterruption): void {
+    if (interruption.why !== 'frozen') this.#unrecorded.add(interruption.why);
     const all = [...this.#interruptions, interruption];
-    if (all.length > mostInterruptions)
-      all.splice(0, 2, { why: 'trimmed', fromMs: all[0]!.fromMs, toMs: all[1]!.toMs });
+    if (all.length > mostInterruptions) {
+      // The longest freezes are those that can have cost a lock, so the shortest interruption becomes a gap with a neighbour.
+      const lengths = all.slice(1).map((next, at) => frozenMsOf(all[at]!) + frozenMsOf(next));
+      const at = lengths.indexOf(Math.min(...lengths));
+      all.splice(at, 2, { why: 'trimmed', fromMs: all[at]!.fromMs, toMs: all[at + 1]!.toMs });
+    }
     this.#interruptions = all;
   }
+}
+
+function frozenMsOf({ why, fromMs, toMs }: ProcessInterruption): number {
+  return why === 'frozen' ? toMs - fromMs : 0;
 }

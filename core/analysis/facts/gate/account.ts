@@ -89,7 +89,8 @@ export function falsePartsOf<Belief extends GateBelief>(
   return beliefs
     .flatMap((belief) =>
       (lapses.get(belief.key) ?? []).flatMap((lapse) => {
-        const part = commonPart(belief, lapse);
+        // If both last to the end, the belief says when that is.
+        const part = commonPart(lapse, belief);
         const { isTornFrom: _from, isTornTo: _to, ...whole } = belief;
         return part ? { ...(whole as Belief), ...part } : [];
       }),

@@ -1,6 +1,7 @@
 /** The calls that a recorded process makes through its policies, and the tries that they lead to. */
-import { fieldOf, numberOf, textOf } from '../../../trace/fields.ts';
+import { numberOf, textOf } from '../../../trace/fields.ts';
 import type { RecordOf, Typed } from '../../../trace/record.ts';
+import { outcomeIn } from '../../../trace/recording/call-outcome.ts';
 import type { Step } from '../steps.ts';
 import type { RecordedMachine } from './machines.ts';
 import { endPeriod, finishOf, periodBetween, type RecordedPeriod, type RecordPlace } from './periods.ts';
@@ -95,7 +96,7 @@ export function callsOf({ steps, sends, policies, breaks }: CallRecords, end: Re
       const call = textOf(message, 'call');
       const node = nodes.get(call ?? '');
       if (call !== undefined && message.type === 'call' && !node) begin(call, message, step);
-      const outcome = node && running.has(node) ? outcomeIn(message, step) : undefined;
+      const outcome = node && running.has(node) ? outcomeIn(message, step.event) : undefined;
       if (outcome) finish(node!, step, { ...outcome, endedBy: policies.get(step.actor)?.machine });
     }
     const [last, nextMs] = [latest.get(step.actor), timerOf(step, 'backoff')];
@@ -106,16 +107,6 @@ export function callsOf({ steps, sends, policies, breaks }: CallRecords, end: Re
   for (const { root, isSplit, ...made } of nodes.values())
     if (!isSplit) root.tries.push(...asTry(made, sent.get(`call ${made.call}`), sent.get(`cancel ${made.call}`)));
   return calls;
-}
-
-function outcomeIn(message: Typed, { event }: Step): Pick<RecordedTry, 'outcome' | 'error'> | undefined {
-  if (message.type === 'cancel')
-    return {
-      outcome: message['timedOut'] === true || event.type.startsWith('xstate.after') ? 'timedOut' : 'cancelled',
-    };
-  if (message.type !== 'settled') return undefined;
-  const outcome = fieldOf(message, 'outcome');
-  return { outcome: textOf(outcome, 'type') === 'succeeded' ? 'ok' : 'failed', error: textOf(outcome, 'error') };
 }
 
 /** A call may wait in a policy, or end there, so it is a try only from when it is sent to the program's function. */

@@ -6,6 +6,7 @@ import type { RecordOf } from '../../../trace/record.ts';
 import { type Gate, type GateBelief, type GateEvidence, type GateGrant, replacementsIn } from '../gate/account.ts';
 import { turnsIn } from '../gate/line.ts';
 import type { Step } from '../steps.ts';
+import type { GapPeriod } from './gaps.ts';
 import {
   covers,
   endPeriod,
@@ -86,7 +87,7 @@ export interface LockRecords {
   processes: readonly RecordedProcess[];
   steps: readonly Step[];
   /** Undefined without an observer. */
-  server: { znodes: readonly ZnodePeriod[]; gaps: readonly RecordedPeriod[] } | undefined;
+  server: { znodes: readonly ZnodePeriod[]; gaps: readonly GapPeriod[] } | undefined;
 }
 
 export function evidenceOf(gate: Gate & { permits: number }, records: LockRecords): GateEvidence {
@@ -119,7 +120,8 @@ function observedGrants(
     if (!believed.has(key) && (who !== undefined || !turn)) return [];
     // After a gap, the observer may find a znode gone whose turn it never saw.
     const period = periodBetween(turn ? startOf(turn) : finishOf(znode), finishOf(znode));
-    return [{ ...period, who, key, isShared: isReader(key), isEndUndated: gaps.some((gap) => covers(gap, toSeq)) }];
+    const isEndUndated = gaps.some((gap) => gap.why !== 'trimmed' && covers(gap, toSeq));
+    return [{ ...period, who, key, isShared: isReader(key), isEndUndated }];
   });
 }
 

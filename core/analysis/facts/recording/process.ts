@@ -49,6 +49,8 @@ export interface ProcessRecords {
   sends: RecordOf<'send'>[];
   faults: FaultPeriod[];
   gaps: GapPeriod[];
+  /** In order, the failures that were kept whole. */
+  failures: RecordedPeriod[];
 }
 
 const beliefByState: Readonly<Record<string, LockBelief>> = {
@@ -63,7 +65,7 @@ const beliefByState: Readonly<Record<string, LockBelief>> = {
 };
 
 export function processOf(
-  { name, cast, steps, sends, faults, gaps }: ProcessRecords,
+  { name, cast, steps, sends, faults, gaps, failures }: ProcessRecords,
   end: RecordPlace,
 ): RecordedProcess {
   const absences = absencesOf(faults);
@@ -76,13 +78,16 @@ export function processOf(
   const policies = new Map(cast.flatMap((own) => (partOf(own.machine) === 'calls' ? [[own.address, own]] : [])));
   const policySteps = steps.filter(({ actor }) => policies.has(actor));
   const allCalls = callsOf({ steps: policySteps, sends, policies, breaks }, end);
-  const calls = callsOutside(allCalls, gapsFor(gaps, 'calls'));
+  const hiding = gaps
+    .flatMap((gap) => (gap.why === 'trimmed' ? outside([gap], failures) : gap))
+    .sort((a, b) => a.fromSeq - b.fromSeq);
+  const calls = callsOutside(allCalls, gapsFor(hiding, 'calls'));
   const sessions = whole.flatMap(({ machine, periods }) => (machine === 'session' ? periods : []));
   const beliefs = whole.flatMap((own) => (own.machine === 'lock' ? beliefsOf(own, sessions) : []));
   return {
     name,
     machines,
-    beliefs: outside(beliefs, gapsFor(gaps, 'lock')).sort((a, b) => a.fromSeq - b.fromSeq),
+    beliefs: outside(beliefs, gapsFor(hiding, 'lock')).sort((a, b) => a.fromSeq - b.fromSeq),
     calls,
     tries: calls.flatMap(({ tries }) => tries).sort((a, b) => a.fromSeq - b.fromSeq),
     breakers: machines
