@@ -301,7 +301,7 @@ const table: Record<string, Row> = {
   'core/node/serve': {
     may: [
       ...inNode(
-        'collections zk trace text scenario sim painters views/* incidents language/parse node/wire node/client node/live node/docs',
+        'collections zk trace text scenario sim facts check painters views/* incidents language/parse node/wire node/client node/live node/docs',
       ),
       'valibot',
       'cross-spawn',

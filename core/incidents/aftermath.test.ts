@@ -63,6 +63,7 @@ test.each([-30_000, 0, 30_000])(
     const znode = { ...lost.ephemeral, path: '/x/lock-1', fromMs: 10_000 };
     const trace = {
       name: 'ana',
+      openEnded: new Set(),
       sureUntilMs: new Map([['lock-1', 23_000 + aheadMs]]),
       ephemerals: [{ ...znode, fromMs: 10_000 + aheadMs }],
     };

@@ -47,12 +47,14 @@ export interface CertaintyLog {
   name: string;
   /** By znode name, until when the client was certain that it held the lock. */
   sureUntilMs: ReadonlyMap<string, number>;
+  /** The names for which the trace only ends, or has a gap, at that time. */
+  openEnded: ReadonlySet<string>;
   /** Its own znodes, as far as it knew of them. */
   ephemerals: readonly Ephemeral[];
 }
 
 export function aftermathFromTrace(
-  { name, sureUntilMs, ephemerals }: CertaintyLog,
+  { name, sureUntilMs, openEnded, ephemerals }: CertaintyLog,
   { ephemeral, toMs }: EphemeralHolding,
 ): Aftermath | undefined {
   const untilMs = sureUntilMs.get(baseName(ephemeral.path));
@@ -61,7 +63,9 @@ export function aftermathFromTrace(
   const offMs =
     (ephemerals.find(({ path }) => baseName(path) === baseName(ephemeral.path))?.fromMs ?? NaN) - ephemeral.fromMs;
   const aheadMs = Number.isFinite(offMs) && Math.abs(offMs) >= nearMs ? offMs : 0;
-  return { name, session: ephemeral.session, believesUntilMs: Math.max(toMs, untilMs - aheadMs) };
+  const believesUntilMs = Math.max(toMs, untilMs - aheadMs);
+  const isOpenEnded = openEnded.has(baseName(ephemeral.path));
+  return { name, session: ephemeral.session, believesUntilMs, ...(isOpenEnded && { isOpenEnded }) };
 }
 
 /** The same client's other holdings. */

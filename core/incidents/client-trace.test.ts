@@ -4,8 +4,9 @@ import { drive } from '../machines/fixtures/drive.ts';
 import { lockMachine } from '../machines/lock/lock.ts';
 import { registrarMachine } from '../machines/registry/registrar.ts';
 import type { TraceRecord, Typed } from '../trace/record.ts';
-import { clientTraceReader, queuesOfTraces } from './client-trace.ts';
+import { clientTraceReader } from './client-trace.ts';
 import { incidentsIn } from './incident.ts';
+import { queuesOfTraces } from './trace-queues.ts';
 
 const path = '/services/web/ana';
 
@@ -91,7 +92,7 @@ test.each([
       { type: 'release' },
       replied('leave'),
     ]),
-    { path: own, token: 40, fromMs: 2000, heldFromMs: 3000, toMs: 5000, end: 'released' },
+    { path: own, token: 40, fromMs: 2000, heldFromMs: 3000, toMs: 4000, end: 'released' },
   ],
 ])('what the machines of today write is read: a %s', (_kind, records, ephemeral) => {
   const { trace, begin, add } = clientTraceReader('ana');

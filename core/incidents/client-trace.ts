@@ -1,12 +1,11 @@
 /** Reads what recordings show of locks, elections and registrations, and the traces that zootrope/client wrote up to 0.8. */
-import { groupBy } from '../collections/group-by.ts';
 import { numberOf, textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { RecordOf, TraceHeader, TraceRecord, Typed } from '../trace/record.ts';
 import { decodeLines, decodeText } from '../text/decode.ts';
 import { baseName } from '../zk/paths.ts';
-import { isLoss, newEphemeral, type End, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
-import type { CertaintyLog } from './aftermath.ts';
+import { isLoss, newEphemeral, type End, type Ephemeral } from './ephemeral.ts';
+import { addObservations, type ClientTrace, queuesOfTraces } from './trace-queues.ts';
 import { queuePosition } from './znode-paths.ts';
 import { timestampReader } from './client-log/timestamps.ts';
 import { isCutShort, isHeader, readHeader, readRecord, TraceError } from '../trace/ndjson.ts';
@@ -94,14 +93,21 @@ export function readClientTrace(file: NamedFile, name: string): ClientTraceFile[
     }
     toMs = Math.max(toMs, startedAtMs + lastMs);
   }
-  return traces().map((trace, at) => ({ trace, fromMs, toMs, notes: at === 0 ? [...new Set(notes)] : [] }));
+  return traces(notes.length > 0).map((trace, at) => ({
+    trace,
+    fromMs,
+    toMs,
+    notes: at === 0 ? [...new Set(notes)] : [],
+  }));
 }
 
 /** Passes each record to the reader of its client. */
 function fileReader(name: string, note: (text: string) => void) {
   const readers = new Map<string, ReturnType<typeof clientTraceReader>>();
-  const expiredMs = new Map<string, number>();
-  let [startedAtMs, isRecording, isShared] = [0, false, false];
+  /** What an observer saw, on the clock of the ephemerals. */
+  const znodes: RecordOf<'znode'>[] = [];
+  let [startedAtMs, lastMs, isRecording, isShared] = [0, 0, false, false];
+  let [isObserved, hasGaps] = [true, false];
 
   function readerOf(actor: string): ReturnType<typeof clientTraceReader> {
     const client = isShared ? participantOf(actor) : name;
@@ -113,32 +119,41 @@ function fileReader(name: string, note: (text: string) => void) {
   }
 
   function onFault({ actor, fault }: RecordOf<'fault'>): void {
-    if (fault.type === 'kill' || fault.type === 'exit') readerOf(actor).begin(startedAtMs);
-    if (fault.type !== 'gap' || (fault['of'] !== 'lock' && fault['of'] !== 'all')) return;
-    note('has gaps, so some turns at a lock are missing');
+    if (fault.type === 'kill' || fault.type === 'exit') readerOf(actor).die(lastMs);
+    if (fault.type !== 'gap' || fault['of'] === 'calls' || fault['of'] === 'sessions') return;
+    hasGaps = true;
+    note(
+      fault['of'] === 'server'
+        ? 'has gaps, in which the server wasn’t observed'
+        : 'has gaps, so some turns at a lock are missing',
+    );
+    if (fault['of'] === 'server') return;
+    for (const reader of fault['process'] === undefined ? readers.values() : [readerOf(actor)])
+      reader.loseTrack(lastMs);
     if (fault['why'] === 'dropped') readerOf(actor).forget();
   }
 
   return {
-    begin(atMs: number, { cast }: TraceHeader): void {
+    begin(atMs: number, { cast, recording }: TraceHeader): void {
+      for (const reader of readers.values()) reader.loseTrack(lastMs);
       startedAtMs = atMs;
       isRecording = cast !== undefined;
+      isObserved &&= recording?.isObserved === true;
       isShared = new Set(Object.keys(cast ?? {}).map(participantOf)).size > 1;
       for (const reader of readers.values()) reader.begin(atMs);
     },
     add(record: TraceRecord): void {
+      lastMs = startedAtMs + record.atMs;
       if (!isRecording || record.kind === 'step') readerOf(record.actor).add(record);
       else if (record.kind === 'fault' && record.change === 'begins') onFault(record);
-      else if (record.kind === 'znode' && record.why === 'expired')
-        expiredMs.set(record.path, startedAtMs + record.atMs);
+      else if (record.kind === 'znode') znodes.push({ ...record, atMs: lastMs, seq: znodes.length });
     },
-    traces(): ClientTrace[] {
+    traces(isDamaged: boolean): ClientTrace[] {
+      for (const reader of readers.values()) reader.loseTrack(lastMs);
       const traces =
         readers.size === 0 ? [clientTraceReader(name).trace] : [...readers.values()].map(({ trace }) => trace);
-      // An observer saw the expiry when it happened, and the client only later, if at all.
-      for (const ephemeral of traces.flatMap(({ ephemerals }) => ephemerals))
-        if (expiredMs.has(ephemeral.path))
-          Object.assign(ephemeral, { toMs: expiredMs.get(ephemeral.path), end: 'expired', isEndUndated: false });
+      for (const trace of traces) Object.assign(trace, { isObserved, hasGaps: hasGaps || isDamaged });
+      addObservations(traces, znodes);
       return traces;
     },
   };
@@ -201,22 +216,29 @@ export function historyOfTraces(
   };
 }
 
-export interface ClientTrace extends CertaintyLog {
-  sureUntilMs: Map<string, number>;
-  sessions: Set<string>;
-  ephemerals: Ephemeral[];
-  /** By path, when it was notified that another client's znode was deleted. */
-  gone: Map<string, number>;
-}
-
 export function clientTraceReader(name: string) {
-  const trace: ClientTrace = { name, sessions: new Set(), sureUntilMs: new Map(), ephemerals: [], gone: new Map() };
-  const { sureUntilMs, ephemerals, gone } = trace;
+  const trace: ClientTrace = {
+    name,
+    sessions: new Set(),
+    sureUntilMs: new Map(),
+    openEnded: new Set(),
+    ephemerals: [],
+    unrecorded: [],
+    confirmed: new Set(),
+    gone: new Map(),
+    isObserved: false,
+    hasGaps: false,
+  };
+  const { sureUntilMs, openEnded, ephemerals, gone } = trace;
+  /** The ids of its sessions, by their addresses. */
+  const sessionIds = new Map<string, string>();
   /** By the address of the machine that owns it. */
   const byActor = new Map<string, Ephemeral>();
   const entries = new Map<string, string>();
   /** The addresses of the locks that were certain of their turn when they began to release it. */
   const releasing = new Set<string>();
+  /** When each lock began its release. The server may confirm that long after the next holder has begun. */
+  const releasedMs = new Map<Ephemeral | undefined, number>();
   let [startedAtMs, lastMs, session] = [0, 0, ''];
   let timeoutMs: number | undefined;
 
@@ -231,9 +253,10 @@ export function clientTraceReader(name: string) {
   function endEphemeral(actor: string, end: End): void {
     const ephemeral = byActor.get(actor);
     if (!ephemeral) return;
-    ephemeral.toMs = lastMs;
+    ephemeral.toMs = (end === 'released' ? releasedMs.get(ephemeral) : undefined) ?? lastMs;
+    releasedMs.delete(ephemeral);
     ephemeral.end = end;
-    ephemeral.isEndUndated = isLoss(ephemeral);
+    ephemeral.endKnownBy = isLoss(ephemeral) ? 'owner' : undefined;
     byActor.delete(actor);
     if (end !== 'unseen') doubt(ephemeral);
   }
@@ -245,6 +268,7 @@ export function clientTraceReader(name: string) {
   function hold(ephemeral: Ephemeral): void {
     ephemeral.heldFromMs ??= lastMs;
     sureUntilMs.delete(baseName(ephemeral.path));
+    openEnded.delete(baseName(ephemeral.path));
   }
 
   function meetSession(id: string, grantedMs: number | undefined): void {
@@ -263,17 +287,23 @@ export function clientTraceReader(name: string) {
     for (const effect of effects) {
       if (effect.type === 'connected' && textOf(effect, 'sessionId'))
         meetSession(textOf(effect, 'sessionId')!, numberOf(effect, 'timeoutMs'));
+      if (effect.type === 'connected') sessionIds.set(actor, session);
       if (effect.type === 'held')
         hold(byActor.get(actor) ?? addEphemeral(actor, effect['path'] as string, effect['token'] as number));
       if (effect.type === 'doubted') doubt(byActor.get(actor));
       if (effect.type === 'lost') endEphemeral(actor, endBy(event) ?? 'removed');
       // `withLock` closes its own session as it releases, without waiting for the answer.
       const isGivenBack = event.type === 'closed' && releasing.has(actor);
+      const own = byActor.get(actor);
+      if (own && effect.type === 'released' && (isGivenBack || event['error'] === null)) trace.confirmed.add(own);
       if (effect.type === 'released' || effect.type === 'failed')
         endEphemeral(actor, isGivenBack ? 'released' : (endBy(event) ?? 'released'));
       if (isRegistering(effect)) entries.set(actor, (effect['request'] as { path: string }).path);
     }
+    // A client that closes its session knows that its locks go with it.
+    if (to === 'closing') for (const own of byActor.values()) if (own.session === sessionIds.get(actor)) doubt(own);
     if (to === 'releasing') doubt(byActor.get(actor));
+    if (to === 'releasing' && from !== to) releasedMs.set(byActor.get(actor), lastMs);
     if (to !== 'releasing') releasing.delete(actor);
     else if (from === 'held') releasing.add(actor);
     const entry = entries.get(actor);
@@ -284,14 +314,29 @@ export function clientTraceReader(name: string) {
     if (end) endEphemeral(actor, end);
   }
 
+  /** The process is gone, and its session ended some time after its last record. */
+  function abandon(): void {
+    for (const actor of byActor.keys()) endEphemeral(actor, 'unseen');
+    entries.clear();
+  }
+
   return {
     trace,
     /** A process began to write, perhaps after another had been killed. */
     begin(atMs: number): void {
-      // The previous process is gone, and its session ended some time after its last record.
-      for (const actor of byActor.keys()) endEphemeral(actor, 'unseen');
-      entries.clear();
+      abandon();
       startedAtMs = atMs;
+    },
+    die(atMs: number): void {
+      lastMs = atMs;
+      byActor.forEach(doubt);
+      abandon();
+    },
+    /** The records end or have a gap here, so any belief may have lasted longer. */
+    loseTrack(atMs: number): void {
+      lastMs = atMs;
+      for (const own of byActor.values()) if (!sureUntilMs.has(baseName(own.path))) openEnded.add(baseName(own.path));
+      byActor.forEach(doubt);
     },
     /** Records were dropped, so nothing is known about how the turns under way have ended. */
     forget(): void {
@@ -310,46 +355,4 @@ export function clientTraceReader(name: string) {
 function endBy({ type, error }: Typed): End | undefined {
   if (type === 'expired' || error === 'SessionExpired') return 'expired';
   return type === 'closed' ? 'closed' : undefined;
-}
-
-/** Combines what several clients knew of their queues. @param isWanted whether to follow the znode at a path. */
-export function queuesOfTraces(traces: readonly ClientTrace[], isWanted: (path: string) => boolean): EphemeralQueue[] {
-  const goneMs = new Map<string, number>();
-  for (const { gone } of traces)
-    for (const [path, atMs] of gone) goneMs.set(path, Math.min(atMs, goneMs.get(path) ?? Infinity));
-  const sureUntilMs = new Map(traces.flatMap((trace) => [...trace.sureUntilMs]));
-  const wanted = traces.flatMap(({ ephemerals }) => ephemerals).filter(({ path }) => isWanted(path));
-  return [...groupBy(wanted, ({ path }) => queuePosition(path).parent)].map(([path, all]): EphemeralQueue => {
-    const nextMs = nextHolders(all);
-    const endMs = (own: Ephemeral) => Math.min(goneMs.get(own.path) ?? Infinity, nextMs.get(own) ?? Infinity);
-    const ephemerals = all
-      .sort((a, b) => a.fromMs - b.fromMs)
-      .map((own) => withEnd(own, endMs(own), sureUntilMs.get(baseName(own.path))));
-    // Clients that keep no trace may have been there, too.
-    return { path, ephemerals, count: ephemerals.length, isWhole: false, recordsHolders: true };
-  });
-}
-
-/**
- * A client learns late that its session has expired, and a killed one never does. Other clients' traces show when its
- * znode was gone.
- */
-function withEnd(ephemeral: Ephemeral, goneMs: number, doubtedMs = Infinity): Ephemeral {
-  // A client that closes its session because it is in doubt never hears what became of its znode.
-  if (ephemeral.end === 'closed' && goneMs < doubtedMs && doubtedMs < ephemeral.toMs!)
-    return { ...ephemeral, toMs: goneMs, end: 'removed' };
-  const isOpen = ephemeral.end === undefined || ephemeral.end === 'unseen';
-  const isEarlier = isOpen ? goneMs < Infinity : ephemeral.end === 'expired' && goneMs < ephemeral.toMs!;
-  return isEarlier ? { ...ephemeral, toMs: goneMs, end: 'expired', isEndUndated: false } : ephemeral;
-}
-
-/** @returns for each contender that didn't release, when a later one first held the lock. */
-function nextHolders(all: readonly Ephemeral[]): Map<Ephemeral, number> {
-  const next = new Map<Ephemeral, number>();
-  let firstMs = Infinity;
-  for (const ephemeral of all.filter(({ kind }) => kind === 'exclusive').sort((a, b) => b.token - a.token)) {
-    if (ephemeral.end !== 'released') next.set(ephemeral, firstMs);
-    firstMs = Math.min(firstMs, ephemeral.heldFromMs ?? Infinity);
-  }
-  return next;
 }

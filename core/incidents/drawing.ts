@@ -1,4 +1,6 @@
 /** An incident's figure with its timeline. */
+import { gateWords } from '../analysis/check/gate-story.ts';
+import { ownBandHeight } from '../pictures/timeline/plan.ts';
 import type { Timeline } from '../pictures/timeline/timeline.ts';
 import { incidentFigure, type FigureWindow, incidentWindow, gapsIn } from './figure.ts';
 import type { ServerHistory } from './read-history.ts';
@@ -7,6 +9,7 @@ import type { NamedIncident } from './explain.ts';
 import type { LogEntry } from './client-log/client-log.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import type { Incident, EphemeralHolding } from './incident.ts';
+import { falseBeliefAfter } from './gate-evidence.ts';
 import { capitalizeName } from './names.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
@@ -35,7 +38,7 @@ export function drawIncident(
   const events = [...before, ...narrate(incident, view)].map(({ atMs, text }) => ({ atMs: atMs - fromMs, text }));
   const figure = { ...incidentFigure(incident, view), startedAtMs: shownMs(fromMs), told: events };
   const title = `${incident.path}, ${formatDay(shownMs(incident.lost?.toMs ?? toMs))}`;
-  return { figure, toMs, title, height: 70 + laneHeight * figure.lanes.length };
+  return { figure, toMs, title, height: 70 + laneHeight * figure.lanes.length + ownBandHeight * figure.bands.length };
 }
 
 /** The timeline of the clients involved in the loss; without a loss, that of the whole figure. */
@@ -44,18 +47,27 @@ export function figureNarration(named: NamedIncident, history: ServerHistory): T
   const { lost, successor, queue } = incident;
   const view = viewOf(named, history);
   if (!lost) return narrate(incident, view);
-  const ephemerals = [lost, ...(successor ? [successor] : [])].map(({ ephemeral }) => ephemeral);
+  const ephemerals = involvedIn(named).map(({ ephemeral }) => ephemeral);
   const fromMs = Math.max(lost.ephemeral.fromMs, history.fromMs);
   const toMs = Math.max(successor?.fromMs ?? 0, aftermath?.believesUntilMs ?? 0, lost.toMs);
   return narrate({ ...incident, queue: { ...queue, ephemerals } }, { ...view, fromMs, toMs });
 }
 
+const mostInvolved = 4;
+
+/** @returns the lost holding, the next one, and the first of the others during a false belief. */
+export function involvedIn({ incident: { lost, successor, holdings }, account }: NamedIncident): EphemeralHolding[] {
+  const belief = falseBeliefAfter(account, lost);
+  const meanwhile = belief ? holdings.filter(({ fromMs, toMs }) => fromMs < belief.toMs && toMs > belief.fromMs) : [];
+  return [...new Set([lost ?? [], successor ?? [], meanwhile].flat())].slice(0, mostInvolved);
+}
+
 function viewOf(
-  { incident, nameOf, aftermath }: NamedIncident,
+  { incident, nameOf, aftermath, account }: NamedIncident,
   history: ServerHistory,
   instants?: readonly number[],
 ): FigureWindow {
-  return { ...history, ...incidentWindow(incident, history, aftermath, instants), nameOf, aftermath };
+  return { ...history, ...incidentWindow(incident, history, aftermath, instants), nameOf, aftermath, account };
 }
 
 const maxSentences = 60;
@@ -75,13 +87,15 @@ function narrate(incident: Incident, view: FigureWindow): Timeline['told'] {
     add(outage.toMs, 'ZooKeeper is known to work again.');
   }
   if (aftermath) {
-    const { name, writes, firstWrite, work, isBlind, silence } = aftermath;
+    const { name, writes, firstWrite, work, silence } = aftermath;
     const [first, ...more] = writes ?? [];
     if (first !== undefined) add(first, `${name} still writes${firstWrite ? `: ${quoteOf(firstWrite)}` : ''}.`);
     const within = aftermath.isCutShort ? ' in the period that was read' : '';
     if (more.length > 0) add(more.at(-1)!, `${name} writes for the last time${within}.`);
     for (const entry of work?.slice(0, 5) ?? []) add(entry.atMs, `${name} logs ${quoteOf(entry)}.`);
-    if (!writes && !work && !isBlind) add(aftermath.believesUntilMs, `${name} stops relying on it.`);
+    const belief = falseBeliefAfter(view.account, incident.lost);
+    if (belief && !belief.isTornTo && !writes && !work)
+      add(belief.toMs, `${name} stops believing that it ${gateWords(view.account.gate.kind).holds}.`);
     if (silence) {
       const why = silence.wasPaused ? ': the process stood still' : '';
       add(silence.fromMs, `${name}’s log is silent for ${formatLongDuration(silence.toMs - silence.fromMs)}${why}.`);
@@ -136,7 +150,7 @@ function narrateEphemeral(
     unseen: `${who}’s znode is gone at some time after this; the log does not say when or why.`,
   };
   const foundOut = `${who} finds out that ${ephemeral.end === 'expired' ? 'its session has expired' : 'its znode is gone'}.`;
-  events.push({ atMs: ephemeral.toMs, text: ephemeral.isEndUndated ? foundOut : ends[ephemeral.end] });
+  events.push({ atMs: ephemeral.toMs, text: ephemeral.endKnownBy === 'owner' ? foundOut : ends[ephemeral.end] });
   return events;
 }
 
@@ -146,6 +160,6 @@ const words = {
   reader: ['gets the read lock', 'releases the read lock', 'loses the read lock'],
   downgrade: ['has the read lock in any case', 'releases the read lock', 'loses the read lock'],
   election: ['becomes leader', 'resigns', 'is no longer leader'],
-  semaphore: ['gets a lease', 'returns its lease', 'loses its lease'],
+  semaphore: ['gets a permit', 'releases its permit', 'loses its permit'],
   list: ['registers', 'unregisters', 'is no longer registered'],
 } as const satisfies Record<Incident['purpose'] | 'reader' | 'downgrade', readonly [string, string, string]>;

@@ -44,8 +44,8 @@ export interface Ephemeral {
   /** Absent while it exists, as is `end`. */
   toMs: number | undefined;
   end: End | undefined;
-  /** `toMs` is only when its owner found out. The znode may have been gone long before that. */
-  isEndUndated?: boolean;
+  /** Set if `toMs` is only when its owner, or another client, found out. The znode may have been gone long before that. */
+  endKnownBy?: 'owner' | 'others' | undefined;
   /** The transaction that deleted it; if that is in a gap, the last one before the gap. */
   endZxid?: number | undefined;
   /** Which session deleted it, if that was not its own. */

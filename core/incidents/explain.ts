@@ -1,4 +1,5 @@
 /** Combines the servers' record with the clients' logs, and gives each incident its headline. */
+import { type GateAccount, worstOf } from '../analysis/facts/gate/account.ts';
 import { groupBy } from '../collections/group-by.ts';
 import type { ClientLog } from './client-log/client-log.ts';
 import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss, worstLoss } from './incident.ts';
@@ -10,6 +11,7 @@ import {
   type CertaintyLog,
   type HistoryLimits,
 } from './aftermath.ts';
+import { falseBeliefAfter, incidentAccount } from './gate-evidence.ts';
 import { type NameOf, clientNamer } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
 import { incidentHeadline } from './headline.ts';
@@ -22,6 +24,7 @@ export interface NamedIncident {
   nameOf: NameOf;
   headline: Headline;
   aftermath?: Aftermath;
+  account: GateAccount;
   /** Part of the time was not read, so a loss may have been missed. */
   isPartial?: boolean;
 }
@@ -56,24 +59,22 @@ export function explainIncidents(
   const all = incidentsIn(history.queues);
   const holds = holdingsByClient(all, logs);
   const found = all.flatMap((whole) => {
-    const {
-      aftermath,
-      harm = 0,
-      ...worst
-    }: Partial<ComparedLoss> = worstOf(whole, { logs, holds, sinceMs, history }) ?? {};
+    const compared = comparedLosses(whole, { logs, holds, sinceMs, history });
+    const { aftermath, harm = 0, ...worst }: Partial<RankedLoss> = lossToTell(whole, compared, sinceMs) ?? {};
     // An overlap that reaches into the period is told from its beginning.
     const recent = since(whole, Math.min(sinceMs ?? -Infinity, worst.lost?.toMs ?? Infinity));
-    return recent ? [{ incident: { ...recent, ...worst }, aftermath, harm }] : [];
+    return recent ? [{ incident: { ...recent, ...worst }, aftermath, harm, whole, compared }] : [];
   });
   const ephemerals = found.flatMap(({ incident }) => incident.queue.ephemerals);
   const nameOf = clientNamer(ephemerals, names);
   const { outages, shownMs, isMoment } = history;
   const period = periodOf(history, sinceMs);
   const isPartial = period.isPartial === true || period.untilMs !== undefined || isMoment;
-  const explained = found.map(({ incident, aftermath, harm }): NamedIncident & { harm: number } => {
-    const options = { nameOf, aftermath, outages, ...period, isMoment, shownMs, logged: history };
+  const explained = found.map(({ incident, aftermath, harm, whole, compared }): NamedIncident & { harm: number } => {
+    const account = incidentAccount(whole, compared, nameOf);
+    const options = { nameOf, aftermath, account, outages, ...period, isMoment, shownMs, logged: history };
     const headline = incidentHeadline(incident, options);
-    return { incident, nameOf, headline, harm, aftermath, isPartial };
+    return { incident, nameOf, headline, harm, aftermath, account, isPartial };
   });
   // Those in which a client’s log proves harm come first.
   return explained.sort((a, b) => b.harm - a.harm);
@@ -143,22 +144,41 @@ function limitsAt({ ephemeral, toMs }: EphemeralHolding, history: ServerHistory)
 
 interface ComparedLoss extends LockLoss {
   aftermath: Aftermath;
-  harm: number;
 }
 
-/** @returns the period's most harmful loss according to the clients' logs, or else the one to report first, if it has a log. */
-function worstOf({ losses }: Incident, evidence: Evidence): ComparedLoss | undefined {
+type RankedLoss = ComparedLoss & { harm: number };
+
+/** @returns the losses that reach into the period, and whose clients have a log. */
+function comparedLosses({ losses }: Incident, evidence: Evidence): ComparedLoss[] {
   const { logs, sinceMs = -Infinity } = evidence;
-  const compared = losses
+  return losses
     .filter(({ lost }) => logs.has(lost.ephemeral.session))
     .slice(-maxCompared)
     .flatMap((loss) => compare(loss, evidence) ?? [])
     .filter(({ lost, aftermath }) => Math.max(lost.toMs, aftermath.believesUntilMs) >= sinceMs);
-  const most = Math.max(...compared.map(({ harm }) => harm));
-  const first = worstLoss(losses.filter(({ lost }) => lost.toMs >= sinceMs));
-  return most > 0 || !first
-    ? compared.findLast(({ harm }) => harm === most)
-    : compared.find(({ lost }) => lost === first.lost);
+}
+
+/**
+ * A write while another client held the lock is worst, and next is any false belief.
+ *
+ * @returns the most harmful loss, or else the one to report first, if it has a log.
+ */
+function lossToTell(
+  incident: Incident,
+  compared: readonly ComparedLoss[],
+  sinceMs = -Infinity,
+): RankedLoss | undefined {
+  const account = incidentAccount(incident, compared, (session) => session);
+  const harmful = compared.filter(({ successor, aftermath }) =>
+    aftermath.writes?.some((atMs) => successor && atMs >= successor.fromMs),
+  );
+  const suspects = harmful.length > 0 ? harmful : compared;
+  const worst = worstOf(suspects.flatMap(({ lost }) => falseBeliefAfter(account, lost) ?? []));
+  const mistaken = worst && suspects.find(({ lost }) => falseBeliefAfter(account, lost) === worst);
+  if (mistaken) return { ...mistaken, harm: harmful.length > 0 ? 3 : worst.isOverLimit ? 2 : 1 };
+  const first = worstLoss(incident.losses.filter(({ lost }) => lost.toMs >= sinceMs));
+  const told = first ? compared.find(({ lost }) => lost === first.lost) : compared.at(-1);
+  return told && { ...told, harm: 0 };
 }
 
 function compare(loss: LockLoss, { logs, holds, history }: Evidence): ComparedLoss | undefined {
@@ -171,12 +191,5 @@ function compare(loss: LockLoss, { logs, holds, history }: Evidence): ComparedLo
       : aftermathFromLog(log, lost, otherHoldings(loss, log, holds.get(client)), limitsAt(lost, history));
   if (!aftermath) return undefined;
   if (assumed?.includes(aftermath.session)) aftermath.isAssumed = true;
-  return { lost, successor, aftermath, harm: harmOf(loss, aftermath) };
-}
-
-/** A write while another client held the lock is worst; next is two clients believing that they held it. */
-function harmOf({ successor }: LockLoss, { writes = [], believesUntilMs }: Aftermath): number {
-  if (!successor) return 0;
-  if (writes.some((atMs) => atMs >= successor.fromMs)) return 2;
-  return believesUntilMs > successor.fromMs ? 1 : 0;
+  return { lost, successor, aftermath };
 }

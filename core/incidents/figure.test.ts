@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Ephemeral } from './ephemeral.ts';
 import { incidentFigure, type FigureWindow, incidentWindow } from './figure.ts';
+import { incidentAccount } from './gate-evidence.ts';
 import { incidentsIn } from './incident.ts';
 
 function one(session: string, heldFromMs: number | undefined, fromMs: number, toMs: number, end: Ephemeral['end']) {
@@ -25,7 +26,9 @@ function one(session: string, heldFromMs: number | undefined, fromMs: number, to
 
 function draw(ephemerals: Ephemeral[], more: Partial<FigureWindow>) {
   const [incident] = incidentsIn([{ path: '/report', ephemerals, count: 2, isWhole: true, recordsHolders: true }]);
-  const view: FigureWindow = { fromMs: 0, toMs: 20_000, gaps: [], nameOf: (session) => session, ...more };
+  const { aftermath } = more;
+  const account = incidentAccount(incident!, aftermath ? [{ lost: incident!.lost!, aftermath }] : [], String);
+  const view: FigureWindow = { fromMs: 0, toMs: 20_000, gaps: [], nameOf: String, account, ...more };
   const { lanes, bands } = incidentFigure(incident!, view);
   const spans = lanes.map(({ name, spans: all }) => [
     name,
@@ -56,7 +59,7 @@ test('two holders are drawn only if the loser’s log shows that it kept working
   const aftermath = { name: 'ana', session: '1', writes: [9000, 12_000], believesUntilMs: 12_000 };
   const { spans, bands } = draw(both, { aftermath });
   expect(spans[1]).toEqual(['1', '0-8 believes it holds the lock', '8-12 still believes it']);
-  expect(bands).toMatchObject([{ between: ['1', '2'], fromMs: 8000, toMs: 12_000, harmsFromMs: 9000 }]);
+  expect(bands).toMatchObject([{ between: ['1', '1'], fromMs: 8000, toMs: 12_000, harmsFromMs: 9000 }]);
 });
 
 test.each([
@@ -72,7 +75,8 @@ test.each([
   const aftermath = { name: 'ana', session: '1', writes: [untilMs], believesUntilMs: untilMs };
   const view = incidentWindow(incident!, { fromMs: 0, toMs: 2 * lostMs }, aftermath);
   expect(harmMs / (view.toMs - view.fromMs)).toBeGreaterThan(0.33);
-  const { lanes } = incidentFigure(incident!, { ...view, gaps: [], nameOf: (session) => session, aftermath });
+  const account = incidentAccount(incident!, [{ lost: incident!.lost!, aftermath }], String);
+  const { lanes } = incidentFigure(incident!, { ...view, gaps: [], nameOf: String, aftermath, account });
   expect(lanes[0]!.spans).toMatchObject([{ isTorn: { from: true, to: false } }, { isTorn: { from: false, to: true } }]);
   expect(lanes[1]!.notes).toMatchObject([{ text: 'ana writes' }]);
 });

@@ -1,4 +1,7 @@
 /** Draws an incident in the same form as a lesson. What the logs don't show is left out or drawn as unknown. */
+import { gateWords } from '../analysis/check/gate-story.ts';
+import type { GateAccount } from '../analysis/facts/gate/account.ts';
+import { gateBands } from '../pictures/timeline/gate-bands.ts';
 import {
   type Band,
   emptyLane,
@@ -12,6 +15,7 @@ import { cutAt } from '../pictures/timeline/spans.ts';
 import type { Ephemeral, EphemeralKind, TimeRange } from './ephemeral.ts';
 import type { EphemeralHolding, Incident } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
+import { falseBeliefAfter } from './gate-evidence.ts';
 import { capitalizeName, type NameOf } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
 
@@ -20,6 +24,7 @@ export interface FigureWindow
   extends TimeRange, Pick<ServerHistory, 'gaps' | 'unconfirmedFromMs' | 'outages' | 'source'> {
   nameOf: NameOf;
   aftermath?: Aftermath;
+  account: GateAccount;
 }
 
 /** As many as a reader can follow. */
@@ -35,7 +40,7 @@ export function incidentFigure(incident: Incident, view: FigureWindow): Timeline
     startedAtMs: fromMs,
     endMs: toMs - fromMs,
     lanes: lanes.map((lane) => clipped(lane, view)),
-    bands: isExclusive ? bandsOf(incident, view) : [],
+    bands: bandsOf(incident, view),
     arrows: [],
     told: [],
   };
@@ -74,15 +79,15 @@ function heldSpan({ ephemeral, ...held }: EphemeralHolding, view: FigureWindow):
   const { session, token } = ephemeral;
   // The start of the holding may be unknown, but it can't precede the znode.
   const [fromMs, toMs] = [Math.max(held.fromMs, ephemeral.fromMs), held.toMs];
-  const isCertain = fromMs < (view.unconfirmedFromMs ?? Infinity) && !ephemeral.isEndUndated;
+  const isCertain = fromMs < (view.unconfirmedFromMs ?? Infinity) && ephemeral.endKnownBy !== 'owner';
   const short = `${isCertain ? '' : 'perhaps '}${view.nameOf(session)}’s`;
   const label = token === 0 ? short : `${short}, token ${token}`;
   return { fromMs, toMs, look: 'ground', tone: isCertain ? 'holds' : 'doubtful', label, short, says: short };
 }
 
 /** How long the ensemble had heard nothing when it ended the session; it may have been longer. */
-function countdownOf({ ephemeral: { timeoutMs, end, isEndUndated }, toMs }: EphemeralHolding): Wedge[] {
-  if (timeoutMs === undefined || end === 'removed' || isEndUndated) return [];
+function countdownOf({ ephemeral: { timeoutMs, end, endKnownBy }, toMs }: EphemeralHolding): Wedge[] {
+  if (timeoutMs === undefined || end === 'removed' || endKnownBy === 'owner') return [];
   return [{ fromMs: toMs - timeoutMs, toMs, label: 'time left without a heartbeat' }];
 }
 
@@ -99,7 +104,7 @@ function clientLane(incident: Incident, view: FigureWindow, session: string, isE
   });
   const aftermath = view.aftermath?.session === session ? view.aftermath : undefined;
   const has = held.flatMap((holding): Span[] => {
-    if (aftermath && holding === lost) return believed(lost, aftermath);
+    if (aftermath && holding === lost) return believed(lost, aftermath, view);
     const { label, short, ...held } = heldSpan(holding, view);
     const span: Omit<Span, 'says'> = view.source === 'clients' ? { ...held, look: 'bar' } : held;
     const says = words[holding.ephemeral.kind];
@@ -132,14 +137,19 @@ export function gapsIn({ fromMs, toMs = Infinity }: Ephemeral, { gaps }: FigureW
 const words = {
   exclusive: 'holds the lock',
   shared: 'reads',
-  lease: 'has a lease',
+  lease: 'holds a permit',
   entry: 'is registered',
   turn: 'waits',
 } as const satisfies Record<EphemeralKind, string>;
 
 /** What the client believed, according to its log. */
-function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence }: Aftermath): Span[] {
-  const whole: Span = { fromMs, toMs: believesUntilMs, look: 'bar', tone: 'holds', says: 'believes it holds the lock' };
+function believed(
+  { fromMs, toMs }: EphemeralHolding,
+  { believesUntilMs, silence }: Aftermath,
+  { account }: FigureWindow,
+): Span[] {
+  const says = `believes it ${gateWords(account.gate.kind).holds}`;
+  const whole: Span = { fromMs, toMs: believesUntilMs, look: 'bar', tone: 'holds', says };
   return cutAt(whole, [toMs, ...(silence ? [silence.fromMs, silence.toMs] : [])]).map((part) => {
     const isSilent = silence && part.fromMs >= silence.fromMs && part.toMs <= silence.toMs;
     return {
@@ -151,22 +161,17 @@ function believed({ fromMs, toMs }: EphemeralHolding, { believesUntilMs, silence
   });
 }
 
-/** Only the log of the client that lost the lock can prove that both believed they held it. */
-function bandsOf({ lost, successor }: Incident, { aftermath, fromMs }: FigureWindow): Band[] {
-  if (!aftermath || !lost || !successor) return [];
-  const endMs = Math.min(aftermath.believesUntilMs, successor.toMs);
-  if (endMs <= successor.fromMs) return [];
-  const harmMs = aftermath.writes?.find((atMs) => atMs >= successor.fromMs);
-  return [
-    {
-      between: [aftermath.session, successor.ephemeral.session],
-      fromMs: successor.fromMs - fromMs,
-      toMs: endMs - fromMs,
-      label: 'both believe they hold it',
-      short: 'both claim it',
-      ...(harmMs !== undefined && { harmsFromMs: harmMs - fromMs }),
-    },
-  ];
+/** The band of the false belief that the headline tells. */
+function bandsOf({ lost, successor }: Incident, { account, aftermath, fromMs }: FigureWindow): Band[] {
+  const belief = falseBeliefAfter(account, lost);
+  if (!belief) return [];
+  const harmMs = aftermath?.writes?.find((atMs) => successor && atMs >= successor.fromMs);
+  return gateBands({ ...account, falseBeliefs: [belief], excesses: [] }, () => lost!.ephemeral.session).map((band) => ({
+    ...band,
+    fromMs: band.fromMs - fromMs,
+    toMs: band.toMs - fromMs,
+    ...(harmMs !== undefined && { harmsFromMs: harmMs - fromMs }),
+  }));
 }
 
 /** Clips a lane to the window, and makes its times relative to the window's start. */
@@ -216,7 +221,7 @@ export function incidentWindow(
     const { ephemeral, fromMs, toMs } = lost!;
     const timeoutMs = ephemeral.timeoutMs ?? 10_000;
     const heldMs = Math.max(fromMs, ephemeral.fromMs);
-    if (successor && aftermath && aftermath.believesUntilMs > successor.fromMs) {
+    if (aftermath && aftermath.believesUntilMs > (successor?.fromMs ?? toMs)) {
       const silentMs = Math.min(toMs - timeoutMs, aftermath.silence?.fromMs ?? toMs);
       const harmMs = aftermath.believesUntilMs - toMs;
       return { fromMs: Math.max(heldMs, silentMs, toMs - maxBefore * harmMs), toMs: aftermath.believesUntilMs };

@@ -1,11 +1,14 @@
 /** A report's first sentences. Each clause has evidence in the logs, or is marked as a possibility. */
+import { gateWords, permitOf, tellFalseBelief } from '../analysis/check/gate-story.ts';
 import type { TimeRange } from './ephemeral.ts';
 import { longAloneMs, noLossHeadline } from './no-loss-headline.ts';
 import type { EphemeralHolding, Incident, PossibleOverlap } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
+import { falseBeliefAfter } from './gate-evidence.ts';
 import { capitalizeName } from './names.ts';
 import { downgradeFlaw, wallClockTime, removerOf, type Headline, type NarrationOptions } from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
+import { capitalize } from '../text/sentence.ts';
 
 export function incidentHeadline(incident: Incident, options: NarrationOptions): Headline {
   const { text, topic } = baseHeadline(incident, options);
@@ -21,7 +24,7 @@ function downgradeText(path: string, overlap: PossibleOverlap, options: Narratio
   const reader = options.nameOf(overlap.reader.session);
   const writer = options.nameOf(overlap.writer.session);
   const who = reader === writer ? `Two threads of ${reader}` : `${capitalizeName(reader)} and ${writer}`;
-  const length = toMs === Infinity ? '' : ` for ${overlapText(toMs - fromMs)}`;
+  const length = toMs === Infinity ? '' : ` for ${formatLongDuration(toMs - fromMs)}`;
   return (
     `${who} may both have held ${path}${length} from ${wallClockTime(fromMs, options)}: ${writer} got the write lock after ` +
     `what looks like ${reader}’s downgrade to a read lock. ${downgradeFlaw} If another thread asked to read, it waited.`
@@ -42,32 +45,22 @@ function lostRegistration({ path, lost, successor }: Incident, options: Narratio
   return { text, topic: 'membership' };
 }
 
-function lostLock({ path, purpose, lost, successor }: Incident, options: NarrationOptions): Headline {
-  const { nameOf, aftermath } = options;
+function lostLock({ purpose, lost, successor }: Incident, options: NarrationOptions): Headline {
+  const { nameOf, aftermath, account } = options;
   const who = nameOf(lost!.ephemeral.session);
-  const what = purpose === 'semaphore' ? `a lease of ${path}` : path;
+  const topic = purpose === 'election' ? 'leadership' : 'overlapping-holders';
+  const belief = falseBeliefAfter(account, lost);
+  if (belief) {
+    const why = capitalize(reasonOf(lost!, options, who));
+    const text = `${tellFalseBelief(account, belief)}${lateWorkOf(lost!, successor, options)} ${why}.`;
+    return { text, topic: belief.meanwhile.length > 0 ? topic : 'absent-holder' };
+  }
   const how = lost!.ephemeral.kind === 'shared' ? 'while holding it as a reader' : 'while holding it';
-  const first = `${who} lost ${what} ${how}: ${reasonOf(lost!, options)}.`;
+  const first = `${who} lost ${permitOf(account.gate)} ${how}: ${reasonOf(lost!, options)}.`;
   if (!successor || purpose === 'semaphore')
     return { text: `${first}${workOf(lost!, options)}`, topic: 'absent-holder' };
   const next = nameOf(successor.ephemeral.session);
   const isOther = next !== who;
-  const bothMs = aftermath && isOther ? Math.min(aftermath.believesUntilMs, successor.toMs) - successor.fromMs : 0;
-  const topic = purpose === 'election' ? 'leadership' : 'overlapping-holders';
-  if (aftermath && bothMs > 0) {
-    const count = aftermath.writes?.filter((atMs) => atMs >= successor.fromMs).length ?? 0;
-    const otherWork = aftermath.writes || aftermath.work ? workOf(lost!, options) : '';
-    const harm = count > 0 ? ` ${who} wrote ${times(count, aftermath)} after it had passed to ${next}.` : otherWork;
-    const why = capitalizeName(reasonOf(lost!, options, who));
-    const mayGoOn =
-      aftermath.believesUntilMs < successor.toMs &&
-      aftermath.work?.some(({ kind, atMs }) => kind === 'mayWrite' && atMs > aftermath.believesUntilMs);
-    const atLeast = mayGoOn || (aftermath.isCutShort && successor.toMs === Infinity) ? 'at least ' : '';
-    return {
-      text: `Two clients believed they held ${what} for ${atLeast}${overlapText(bothMs)}.${harm} ${why}.`,
-      topic,
-    };
-  }
   const gapMs = successor.fromMs - lost!.toMs;
   const when = gapMs < 10 ? 'at once' : `${formatLongDuration(gapMs)} later`;
   if (!isOther) {
@@ -81,6 +74,20 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
     text: `${first} ${capitalizeName(next)} got it ${when}.${doubt}${workOf(lost!, options)}`,
     topic: gapMs > longAloneMs ? 'absent-holder' : topic,
   };
+}
+
+/** What a client did while its belief was false, if its log shows any work. */
+function lateWorkOf(
+  lost: EphemeralHolding,
+  successor: EphemeralHolding | undefined,
+  options: NarrationOptions,
+): string {
+  const { nameOf, aftermath } = options;
+  const { name, writes, work } = aftermath!;
+  const count = writes?.filter((atMs) => successor && atMs >= successor.fromMs).length ?? 0;
+  if (count === 0) return writes || work ? workOf(lost, options) : '';
+  const { it } = gateWords(options.account.gate.kind);
+  return ` ${capitalizeName(name)} wrote ${times(count, aftermath!)} after ${it} had passed to ${nameOf(successor!.ephemeral.session)}.`;
 }
 
 /** Whether the client's log shows what it believed after the loss. */
@@ -98,17 +105,13 @@ function doubtOf(lost: EphemeralHolding, who: string, options: NarrationOptions)
     : ` If ${who} was still running, both believed they held it.`;
 }
 
-/** Rounded as in the figure: to whole seconds from 10 s up. */
-function overlapText(ms: number): string {
-  return formatLongDuration(ms < 10_000 ? ms : 1000 * Math.round(ms / 1000));
-}
-
 /** @param who the owner of the znode or session, unless the sentence has just named it. */
 function reasonOf(lost: EphemeralHolding, options: NarrationOptions, who?: string): string {
   const { timeoutMs, end } = lost.ephemeral;
   const [it, its] = who === undefined ? ['it', 'its'] : [who, `${who}’s`];
   if (end === 'removed')
     return `${removerOf(lost.ephemeral)} deleted ${its} znode at ${wallClockTime(lost.toMs, options)}`;
+  if (options.isForced) return `a fault ended ${its} session`;
   const outage = outageBefore(lost, options);
   if (outage)
     return (
@@ -150,19 +153,24 @@ function workOf(lost: EphemeralHolding, options: NarrationOptions): string {
     if (first.kind === 'refused') return ` ${name} tried to write after the loss, and failed: ${quote}.`;
     return ` By its own log, ${name} skipped a write after the loss: ${quote}.${writes ? noWriteText(options, aftermath) : ''}`;
   }
-  if (!writes) return beliefText(lost, aftermath);
+  if (!writes) return beliefText(lost, aftermath, options);
   if (aftermath.doubtedMs !== undefined)
     return ` By its own log, ${name} had known since ${wallClockTime(aftermath.doubtedMs, options)} that it might lose it, and no line after the loss is about a write.`;
   return noWriteText(options, aftermath);
 }
 
 /** A trace shows until when its client was certain of the lock, but not its writes. */
-function beliefText({ ephemeral, toMs }: EphemeralHolding, { name, believesUntilMs }: Aftermath): string {
-  if (believesUntilMs > toMs)
-    return ` For another ${overlapText(believesUntilMs - toMs)}, ${name} believed that it was still a holder.`;
-  if (ephemeral.isEndUndated)
+function beliefText(
+  { ephemeral }: EphemeralHolding,
+  { name, isOpenEnded }: Aftermath,
+  { account }: NarrationOptions,
+): string {
+  if (isOpenEnded) return '';
+  if (ephemeral.endKnownBy === 'owner')
     return ` The trace shows only when ${name} found out, so ${name} may have gone on working after the loss.`;
-  return ` ${name} had stopped relying on it by then.`;
+  // Another client may have found out long after the loss.
+  const when = ephemeral.endKnownBy ? 'By the time another client noticed' : 'By then';
+  return ` ${when}, ${name} no longer believed that it ${gateWords(account.gate.kind).held}.`;
 }
 
 function noWriteText(options: NarrationOptions, { name, seenUntilMs }: Aftermath): string {

@@ -10,6 +10,7 @@
  *
  * Source: kazoo's `recipe/lock.py`; Curator's `InterProcessReadWriteLock`, and CURATOR-621.
  */
+import { GateLine } from '../analysis/facts/gate/line.ts';
 import { creationZxid, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
 import { isCuratorReader, isSameContender } from './znode-paths.ts';
 
@@ -23,8 +24,7 @@ interface Step {
 /**
  * @returns copies of a queue's ephemerals with `heldFromMs` filled in.
  *
- * The holders are the first in the queue, or all readers before the first writer, or as many as there are leases. A
- * transaction is atomic: a session that is both first and second in the queue does not hold twice when it ends.
+ * A transaction is atomic: a session that is both first and second in the queue does not hold twice when it ends.
  */
 export function withHolders(queue: EphemeralQueue): Ephemeral[] {
   const { ephemerals, isWhole, missedAt = isWhole ? [] : [0], cutAt = 0, recordsHolders } = queue;
@@ -57,14 +57,10 @@ export function withHolders(queue: EphemeralQueue): Ephemeral[] {
   return all;
 }
 
+/** Adds to a line what only a log needs: its gaps, and the readers that skip the line. */
 class QueueReplay {
   readonly #missedAt: readonly number[];
-  readonly #all: Ephemeral[] = [];
-  readonly #gone = new Set<Ephemeral>();
-  /** The first that does not hold yet. */
-  #next = 0;
-  readonly #holders = new Set<Ephemeral>();
-  #writer: Ephemeral | undefined;
+  readonly #line = new GateLine<Ephemeral>(({ kind, leases = Infinity }) => (kind === 'exclusive' ? 1 : leases));
   /** How many gaps have been passed. */
   #missed = 0;
   #isDoubtful = false;
@@ -74,18 +70,18 @@ class QueueReplay {
   }
 
   apply({ ephemeral, isCreation }: Step): void {
-    if (isCreation) {
-      this.#all.push(ephemeral);
-      // It held at the point where the queue was trimmed.
-      if (ephemeral.heldFromMs !== undefined) this.#hold(ephemeral);
-      else if (ephemeral.kind === 'shared') this.#admitEarly(ephemeral);
+    if (!isCreation) {
+      // A client released it, so most likely no unknown predecessor was left. It may also have given up waiting.
+      const hasHeld = this.#line.leave(ephemeral);
+      if (hasHeld && (ephemeral.end === 'released' || ephemeral.end === 'closed')) this.#isDoubtful = false;
       return;
     }
-    this.#gone.add(ephemeral);
-    if (!this.#holders.delete(ephemeral)) return;
-    if (this.#writer === ephemeral) this.#writer = undefined;
-    // A client released it, so most likely no unknown predecessor was left. It may also have given up waiting.
-    if (ephemeral.end === 'released' || ephemeral.end === 'closed') this.#isDoubtful = false;
+    // One with a start held at the point where the queue was trimmed.
+    const skipsLine = ephemeral.heldFromMs !== undefined || (ephemeral.kind === 'shared' && this.#admits(ephemeral));
+    if (!skipsLine) return this.#line.join(ephemeral);
+    this.#line.join(ephemeral, () => false);
+    this.#line.holders.add(ephemeral);
+    this.#hold(ephemeral, ephemeral.fromMs);
   }
 
   promote(zxid: number, atMs: number): void {
@@ -93,50 +89,33 @@ class QueueReplay {
       this.#missed++;
       this.#isDoubtful = true;
     }
-    for (; this.#next < this.#all.length; this.#next++) {
-      const ephemeral = this.#all[this.#next]!;
-      if (this.#gone.has(ephemeral) || this.#holders.has(ephemeral)) continue;
-      if (!this.#isFreeFor(ephemeral)) return;
-      this.#hold(ephemeral, Math.max(atMs, ephemeral.fromMs));
-    }
+    for (const ephemeral of this.#line.promote()) this.#hold(ephemeral, Math.max(atMs, ephemeral.fromMs));
   }
 
-  /** Lets a new reader skip the queue if its library would. */
-  #admitEarly(reader: Ephemeral): void {
-    const writer = this.#writer;
+  /** Whether its library would let a new reader skip the queue. */
+  #admits(reader: Ephemeral): boolean {
+    const { holders } = this.#line;
+    // A writer holds alone, apart from the readers that have skipped the queue since.
+    const [holder] = holders;
+    const writer = holder?.kind === 'exclusive' ? holder : undefined;
     const isCurator = isCuratorReader(reader.path);
-    const [holder] = this.#holders;
     if (isCurator && holder && reader.number <= holder.number) {
       // A snapshot lacks the write lock that was downgraded, so the next writer only seemed to be first.
-      if (writer && reader.number < writer.number) this.#requeue(writer);
-      this.#hold(reader, reader.fromMs);
-      return;
+      if (writer && reader.number < writer.number && holders.delete(writer)) writer.heldFromMs = undefined;
+      return true;
     }
-    if (!writer || reader.session === '' || writer.session !== reader.session) return;
-    if (!isCurator && !isSameContender(reader.path, writer.path)) return;
-    const waiting = this.#all.slice(this.#next).filter((other) => !this.#gone.has(other));
-    if (!waiting.some(({ kind }) => kind === 'exclusive')) this.#hold(reader, reader.fromMs);
-    else if (isCurator) reader.mayBeDowngrade ??= true;
+    if (!writer || reader.session === '' || writer.session !== reader.session) return false;
+    if (!isCurator && !isSameContender(reader.path, writer.path)) return false;
+    if (!this.#line.waiters().some(({ kind }) => kind === 'exclusive')) return true;
+    if (isCurator) reader.mayBeDowngrade ??= true;
+    return false;
   }
 
-  #requeue(writer: Ephemeral): void {
-    writer.heldFromMs = undefined;
-    this.#holders.delete(writer);
-    this.#writer = undefined;
-    this.#next = this.#all.lastIndexOf(writer);
-  }
-
-  #isFreeFor({ kind, leases = Infinity }: Ephemeral): boolean {
-    return kind === 'exclusive' ? this.#holders.size === 0 : !this.#writer && this.#holders.size < leases;
-  }
-
-  #hold(ephemeral: Ephemeral, fromMs?: number): void {
+  #hold(ephemeral: Ephemeral, fromMs: number): void {
     ephemeral.heldFromMs ??= fromMs;
     // Sequence number 0 has no predecessor.
     if (this.#isDoubtful && ephemeral.number !== 0) ephemeral.isDoubtful = true;
     if (this.#missed > 0 && ephemeral.number !== 0) ephemeral.isPresumed = true;
-    this.#holders.add(ephemeral);
-    if (ephemeral.kind === 'exclusive') this.#writer = ephemeral;
   }
 }
 

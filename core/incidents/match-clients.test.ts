@@ -54,7 +54,7 @@ test.each([
   [9 * hourMs + 20_000, 'in UTC+9 and 20 s fast'],
 ])('a log that is off by %i ms still shows what its client did', (aheadMs, is) => {
   const { says, notes, asides } = tell(logOf(aheadMs));
-  expect(says).toMatch(/ana wrote 2 times after it had passed to/);
+  expect(says).toMatch(/ana wrote 2 times after the lock had passed to/);
   expect({ notes, asides }).toEqual({ notes: '', asides: [`ana.log is ${is}; its times have been converted`] });
 });
 
@@ -117,7 +117,7 @@ test.each<[string, Record<string, string>]>([
     { 'all.txt': [...ana.map((line) => `ana.log:${line}`), ...ben.map((line) => `ben.log:7:${line}`)].join('\n') },
   ],
 ])('a log that was saved %s says the same', (_, texts) => {
-  expect(saysOf(texts)).toContain('for 2 s. ana wrote once after it had passed');
+  expect(saysOf(texts)).toMatch(/for at least 2 s that .* ana wrote once after the lock had passed/);
 });
 
 test('a session that is chosen for the log of several clients gets a note', () => {
@@ -137,7 +137,7 @@ test('no choice of session is offered for a part of a log, where it would have n
 
 test('logs of one name in folders side by side are those of two clients', () => {
   const says = saysOf({ 'in/a/logs/app.log': ana.join('\n'), 'in/b/logs/app.log': ben.join('\n') });
-  expect(says).toContain('a/app wrote once after it had passed to b/app.');
+  expect(says).toContain('a/app wrote once after the lock had passed to b/app.');
 });
 
 test('a folder inside the other has older files of the same client', () => {
@@ -150,10 +150,13 @@ test('what a program writes after it was started again is not a late write', () 
   expect(saysOf({ 'ana.log': again.join('\n') })).toMatch(/^ana lost .* perhaps with writes: .*its settings/);
 });
 
-test('an overlap is a lower bound if possible writes follow it', () => {
-  expect(saysOf({ 'ana.log': ana.join('\n') })).toMatch(/held \S+ for \d/);
-  const goesOn = [...ana, logs('02:10:30', 'saved invoice 12')];
-  expect(saysOf({ 'ana.log': goesOn.join('\n') })).toMatch(/held \S+ for at least \d/);
+test('a false belief is a lower bound unless the log shows its end, and no possible write follows', () => {
+  expect(saysOf({ 'ana.log': ana.join('\n') })).toMatch(/believed for at least \d/);
+  const expired = 'Unable to reconnect to ZooKeeper service, session 0x10000075abc0000 has expired';
+  const ends = [...ana, logs('02:10:05', expired).replace('report', 'ClientCnxn')];
+  expect(saysOf({ 'ana.log': ends.join('\n') })).toMatch(/believed for 5 s/);
+  const goesOn = [...ends, logs('02:10:30', 'saved invoice 12')];
+  expect(saysOf({ 'ana.log': goesOn.join('\n') })).toMatch(/believed for at least 5 s/);
 });
 
 test('a log that the next holder writes to as well neither clears nor accuses', () => {

@@ -79,7 +79,7 @@ function listHeadline({ path, queue }: Incident, options: NarrationOptions): Hea
   if (isAfterLogs(options)) return { text: `${notInLogs} They end${atEnd(options)}.`, topic };
   if (!isComplete(queue, options))
     return {
-      text: `As far as these logs tell, ${path} lost no entry${periodText(options)}, but part of its history is missing.`,
+      text: `As far as these logs tell, ${path} lost no entry${periodText(options)}${missingText(queue, options)}`,
       topic,
     };
   if (options.untilMs !== undefined) return { text: `${path} lost no entry${periodText(options)}.`, topic };
@@ -92,6 +92,15 @@ const notInLogs = 'The time that was asked for is not in these logs.';
 /** Whether every transaction that could have touched the queue in the period was read. */
 function isComplete({ isWhole, ephemerals }: EphemeralQueue, { isPartial }: Period): boolean {
   return isWhole && !isPartial && !ephemerals.some(({ end }) => end === 'unseen');
+}
+
+/** Clients' traces never show the other clients, but that is no gap in them. */
+function hasGap({ recordsHolders, missedAt = [], ephemerals }: EphemeralQueue, { isPartial }: Period): boolean {
+  return !recordsHolders || missedAt.length > 0 || isPartial === true || ephemerals.some(({ end }) => end === 'unseen');
+}
+
+function missingText(queue: EphemeralQueue, period: Period): string {
+  return hasGap(queue, period) ? ', but part of its history is missing.' : '.';
 }
 
 function isAfterLogs({ sinceMs = -Infinity, untilMs = Infinity }: Period): boolean {
@@ -132,7 +141,7 @@ function lockHeadline(incident: Incident, options: NarrationOptions): Headline {
     const text = `${who} held ${path} at ${wallClockTime(unseen.toMs, options)}. Whether it lost or released it after that is not in these logs: part of its history is missing.`;
     return { text, topic };
   }
-  if (!isKnown) return { text: `${nobody} lost ${path}${period}, but part of its history is missing.`, topic };
+  if (!isKnown) return { text: `${nobody} lost ${path}${period}${missingText(queue, options)}`, topic };
   if (period !== '' || overlaps.length > 0) return { text: `Nobody lost ${path}${period}.${endText(options)}`, topic };
   // Of a very long queue, waiters that expired long ago are forgotten.
   const isQuiet = !queue.cutAt && !queue.ephemerals.some(({ end }) => end === 'expired');
@@ -180,7 +189,8 @@ function heldSince({ ephemeral, fromMs }: EphemeralHolding, queue: EphemeralQueu
 
 function lossesUntilEnd(queue: EphemeralQueue, options: NarrationOptions): string {
   if (isAfterLogs(options)) return notInLogs;
-  if (!isComplete(queue, options)) return 'Part of its history is missing.';
+  if (!isComplete(queue, options))
+    return hasGap(queue, options) ? 'Part of its history is missing.' : 'No client that kept a trace had lost it.';
   if (options.untilMs === undefined) return `No holder’s session expired${periodText(options)}.`;
   return options.sinceMs === undefined ? 'Nobody had lost it by then.' : `Nobody lost it${periodText(options)}.`;
 }

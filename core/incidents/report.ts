@@ -1,6 +1,6 @@
 import { groupBy } from '../collections/group-by.ts';
 import { eventTimes } from '../pictures/timeline/event-times.ts';
-import { figureNarration } from './drawing.ts';
+import { figureNarration, involvedIn } from './drawing.ts';
 import type { Aftermath } from './aftermath.ts';
 import { type Incident, lastMs } from './incident.ts';
 import { knownAt } from './znode-paths.ts';
@@ -37,7 +37,7 @@ export function reportOf(named: NamedIncident, history: ServerHistory): Incident
   );
   return {
     headline: headline.text,
-    when: `${incident.lost?.ephemeral.isEndUndated ? 'no later than ' : ''}${incidentTime(incident, history)}`,
+    when: `${incident.lost?.ephemeral.endKnownBy === 'owner' ? 'no later than ' : ''}${incidentTime(incident, history)}`,
     events: events.map(({ text }, at) => ({ time: times[at]!, text })),
     about: [...sessionsInvolved(named, history), ...causeOf(named), ...productOf(incident), ...asidesOf(history)],
     losses: otherLosses(named, history),
@@ -47,7 +47,8 @@ export function reportOf(named: NamedIncident, history: ServerHistory): Incident
 
 /** Waiters that come and go must not crowd out the moment at which the present holder got the lock. */
 function latestEvents<Event extends { atMs: number }>(events: readonly Event[], { lost, holdings }: Incident): Event[] {
-  const latest = events.slice(-maxEvents);
+  // A loss is told with only those who were involved in it.
+  const latest = events.slice(lost ? -2 * maxEvents : -maxEvents);
   const held = lost ? undefined : holdings.findLast(({ toMs }) => toMs === Infinity);
   const grant = held && events.findLast(({ atMs }) => atMs === held.fromMs);
   return grant && !latest.includes(grant) ? [grant, ...latest.slice(1)] : latest;
@@ -66,11 +67,12 @@ export function reportLines({ headline, when, events, about, losses, doubts }: I
 }
 
 /** @returns the sessions involved in the incident. The servers’ own logs map them to client addresses. */
-export function sessionsInvolved(
-  { incident: { lost, successor, holdings, overlaps }, nameOf }: NamedIncident,
-  { addresses }: ServerHistory,
-): string[] {
-  const about = lost ? [lost, ...(successor ? [successor] : [])] : holdings.slice(-1);
+export function sessionsInvolved(named: NamedIncident, { addresses }: ServerHistory): string[] {
+  const {
+    incident: { lost, holdings, overlaps },
+    nameOf,
+  } = named;
+  const about = lost ? involvedIn(named) : holdings.slice(-1);
   const overlapping = overlaps.slice(-1).flatMap(({ reader, writer }) => [reader, writer]);
   const known = [...about.map(({ ephemeral }) => ephemeral), ...overlapping]
     .map(({ session }) => session)
@@ -153,8 +155,8 @@ export function doubtsOf(
   if (isMoment)
     doubts.push('There are only snapshots: add the files log.* from version-2/ below the server’s dataLogDir.');
   if (gaps.length > 0) doubts.push('Another server’s logs, or an older copy, may have them.');
-  if (source === 'clients')
-    doubts.push('Clients that kept no trace are not shown, and each trace is timed by its own client’s clock.');
+  if (source === 'clients' && !queue.isWhole)
+    doubts.push('Clients that kept no trace may be missing, and each trace is timed by its own client’s clock.');
   else if (!queue.isWhole && purpose !== 'list' && (queue.missedAt ?? [0]).includes(0))
     doubts.push(
       `There may have been other clients at ${queue.path}: these logs begin at ${formatIsoTime(fromMs)}, so add the snapshot from before then.`,

@@ -1,4 +1,5 @@
 /** Types and phrases that headlines, timelines and reports share. All times are written in UTC. */
+import type { GateAccount } from '../analysis/facts/gate/account.ts';
 import { groupBy } from '../collections/group-by.ts';
 import { timeOfDay } from '../pictures/timeline/axis.ts';
 import type { Ephemeral, TimeRange } from './ephemeral.ts';
@@ -33,8 +34,11 @@ export interface Period {
 export interface NarrationOptions extends Period {
   nameOf: NameOf;
   aftermath?: Aftermath | undefined;
+  account: GateAccount;
   /** When the ensemble may have been unreachable: between the transactions around a restart or a new leader. */
   outages?: readonly TimeRange[];
+  /** A test's fault ended the session that lost the lock, so its client was not silent. */
+  isForced?: boolean;
   /** The time that the logs cover. */
   logged?: TimeRange;
   /** There is only a snapshot, which shows a single moment. */

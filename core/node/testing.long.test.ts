@@ -34,7 +34,7 @@ test('finds and draws a late write, and knows the writer by name on its new sess
   const why = '"/report under /lock" is broken: one write by ana while ben held it';
   expect(await zoo.verdict()).toMatchObject({ holds: false, status: 'broken', why });
   const unwrapped = (await zoo.figure())!.replaceAll(/<\/text><text[^>]*>/g, ' ');
-  expect(unwrapped).toMatch(/^<svg.*a fault ended its session.* then made/);
+  expect(unwrapped).toMatch(/^<svg.*ana wrongly believed for at least .* ana wrote .* A fault ended ana’s session/i);
   expect(await zoo.figure()).toMatch(/>expire ana<.*>overwritten</);
   const steps = (await zoo.figure('html'))!.split('<ol>')[1];
   expect(steps).toMatch(/ana holds.*Fault: expire ana.*ana loses.*ben holds.*ana will overwrite.*Harm: ana writes/s);

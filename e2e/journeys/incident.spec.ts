@@ -39,7 +39,7 @@ test('a folder says who lost the lock; the clients’ logs, who wrote too late',
 
   await choose(page, 'Add files', logs);
   await expect(answer(page)).toHaveText(
-    'Two clients believed they held /report for 8.2 s. ana wrote 25 times after it had passed to ben. ' +
+    'ana wrongly believed for 8.2 s that it held /report. Meanwhile, ben held the lock. ana wrote 25 times after the lock had passed to ben. ' +
       'ZooKeeper had not heard from ana for 4 s and ended its session.',
   );
   await expect(page.getByText('version-2, ana.log, ben.log')).toBeVisible();
@@ -81,7 +81,7 @@ test('a bundle is read as it was sent, and what can’t be read is named', { tag
   writeFileSync(join(folder, 'sent.zip'), bundle);
   await page.goto('incident.html');
   await choose(page, 'Choose files', join(folder, 'sent.zip'));
-  await expect(answer(page)).toContainText('ana wrote 25 times after it had passed to ben');
+  await expect(answer(page)).toContainText('ana wrote 25 times after the lock had passed to ben');
   await expect(page.getByText('sent.zip/zk2.zip was left out')).toBeVisible();
   expect(trouble).toEqual([]);
 });
@@ -115,7 +115,7 @@ test('the report can be pasted where people talk about it', async ({ page, conte
   await page.getByRole('button', { name: 'Copy the report' }).click();
   await expect(page.getByRole('button', { name: 'Report copied' })).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
-  expect(text).toMatch(/^Two clients believed they held \/report for 8\.2 s\..*\nWhen: 2026-12-17 21:27:52 UTC\n/);
+  expect(text).toMatch(/^ana wrongly believed for 8\.2 s that it held \/report\..*\nWhen: 2026-12-17 21:27:52 UTC\n/);
   expect(text).toMatch(/\nWhy this happens: http.*\/two-holders\.html\n$/);
 });
 

@@ -25,6 +25,6 @@ test('a test finds the job that writes when its lock is gone, and passes the one
   const { stdout } = run('java', ...briefJvm, zootrope, 'org.junit.runner.JUnitCore', 'ReportJobTest');
   expect(stdout).toContain('OK (2 tests)');
   const picture = readFileSync(join(folder, 'findsTheJobThatWritesWithoutTheLock.html'), 'utf8');
-  expect(picture).toMatch(/Two clients believed they held \/lock for .* ana wrote \d+ times/);
+  expect(picture).toMatch(/ana wrongly believed for .* that it held \/lock\..* ana wrote \d+ times/);
   rmSync(folder, { recursive: true });
 });

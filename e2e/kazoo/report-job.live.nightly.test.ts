@@ -24,7 +24,9 @@ test('a test finds the job that writes when its lock is gone, and passes the one
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-example-'));
   expect(runPytest('test_report_job.py', folder)).toContain('1 passed, 1 xfailed');
   const picture = join(folder, 'tests', 'test_one_job_writes_at_a_time_0', 'run.html');
-  expect(readFileSync(picture, 'utf8')).toMatch(/Two clients believed they held \/lock for .* ana wrote \d+ times/);
+  expect(readFileSync(picture, 'utf8')).toMatch(
+    /ana wrongly believed for .* that it held \/lock\..* ana wrote \d+ times/,
+  );
   rmSync(folder, { recursive: true });
 });
 

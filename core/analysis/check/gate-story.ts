@@ -75,6 +75,11 @@ function beliefClause(gate: Gate, belief: FalseBelief): string {
   return `${belief.who} wrongly believed for ${lengthOf(belief)} that it ${deed} ${permitOf(gate)}`;
 }
 
+/** @returns `w2 and w3 each held a permit`. */
+export function tellHolders(kind: Gate['kind'], names: readonly string[]): string {
+  return `${listOf(names)} ${names.length > 1 ? 'each ' : ''}${gateWords(kind).held}`;
+}
+
 /** Names the process, how long its belief was false, and everybody who held the gate meanwhile. */
 export function tellFalseBelief({ gate, hasAllGrants }: GateAccount, belief: FalseBelief): string {
   const { held } = gateWords(gate.kind);
@@ -85,7 +90,7 @@ export function tellFalseBelief({ gate, hasAllGrants }: GateAccount, belief: Fal
     gate.kind === 'semaphore' && gate.permits !== undefined && (isOverLimit || hasAllGrants)
       ? `, so the limit of ${gate.permits} was ${isOverLimit ? '' : 'not '}exceeded`
       : '';
-  const others = names.length === 0 ? nobody : `${listOf(names)} ${names.length > 1 ? 'each ' : ''}${held}${limit}`;
+  const others = names.length === 0 ? nobody : tellHolders(gate.kind, names) + limit;
   return `${beliefClause(gate, belief)}. Meanwhile, ${others}.`;
 }
 

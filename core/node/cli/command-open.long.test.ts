@@ -39,7 +39,7 @@ test('the servers’ log says who lost the lock; a client’s own log, that it k
   const beside = await zootrope('open', fixture, '--out', out);
   const both = await zootrope('open', serverLog, ...clients, '--out', out);
   const says =
-    'Two clients believed they held /report for 8.2 s. ana wrote 25 times after it had passed to ben. ' +
+    'ana wrongly believed for 8.2 s that it held /report. Meanwhile, ben held the lock. ana wrote 25 times after the lock had passed to ben. ' +
     'ZooKeeper had not heard from ana for 4 s and ended its session.';
   for (const { stdout } of [beside, both]) expect(stdout.split('\n')[0]).toBe(says);
   const page = readFileSync(out, 'utf8');
@@ -55,9 +55,9 @@ test('a log that names no session gets candidates, but no ready-made guess to co
 });
 
 test.each([
-  [['--from', '54'], /^Two clients .* for 8.2 s. ana wrote 25 times/],
-  [['--from', '54', '--to', '58'], /^Two clients .* for .* ana wrote at least 14 times/],
-  [['--to', '53'], /^Two clients .* for at least 432 ms.* perhaps with writes/],
+  [['--from', '54'], /^ana wrongly believed for 8.2 s .* ana wrote 25 times/],
+  [['--from', '54', '--to', '58'], /^ana wrongly believed for at least .* ana wrote at least 14 times/],
+  [['--to', '53'], /^ana wrongly believed for at least 432 ms.* perhaps with writes/],
 ])('a period that cuts an overlap reports it: %s', async (period, says) => {
   const { incidents } = await read(fixture, ...period.map((arg) => arg.replace(/^\d/, '2026-12-17T21:27:$&')));
   expect(incidents[0]!.says).toMatch(says);
@@ -101,7 +101,7 @@ describe('--client SESSION=FILE', () => {
       ...given(ana, 'ana.log', 'a/app.log'),
       ...given(ben, 'ben.log', 'b/app.log'),
     );
-    expect(incidents[0]!.says).toContain('a/app wrote 25 times after it had passed to b/app.');
+    expect(incidents[0]!.says).toContain('a/app wrote 25 times after the lock had passed to b/app.');
   });
 });
 

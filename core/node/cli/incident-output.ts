@@ -1,5 +1,6 @@
 /** What `zootrope open` writes besides its report: the HTML page, the SVG and the JSON. */
 import { lessons } from '../../../lessons/index.ts';
+import { falseBeliefJson } from '../../analysis/check/gate-story.ts';
 import { escaped } from '../../text/escaped.ts';
 import { clockNotes, doubtsOf, asidesOf, sessionsInvolved } from '../../incidents/report.ts';
 import { drawIncident } from '../../incidents/drawing.ts';
@@ -83,7 +84,7 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
       restarts: outages.map(range),
     },
     ...(unconfirmedFromMs !== undefined && { unconfirmedFrom: isoOf(unconfirmedFromMs) }),
-    incidents: incidents.map(({ incident, nameOf, headline, aftermath }) => {
+    incidents: incidents.map(({ incident, nameOf, headline, aftermath, account }) => {
       const { path, purpose, queue, holdings, losses, overlaps } = incident;
       const client = ({ session }: Ephemeral) => ({ session, name: nameOf(session) });
       return {
@@ -101,6 +102,7 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
           deletedBy: lost.ephemeral.removedBy ?? null,
           next: successor ? { ...client(successor.ephemeral), from: isoOf(successor.fromMs) } : null,
         })),
+        falseBeliefs: account.falseBeliefs.map((belief) => falseBeliefJson(belief, isoOf)),
         ...(overlaps.length > 0 && {
           possibleOverlaps: overlaps.map((overlap) => ({
             reader: client(overlap.reader),

@@ -14,7 +14,7 @@ const fixture = (name: string) =>
   readFileSync(join(import.meta.dirname, '../../../docs/examples/incident/two-jobs', name));
 const [log, ana, ben] = [fixture('log.1'), fixture('ana.log'), fixture('ben.log')];
 const all: Files = { 'zk1/version-2/log.1': log, 'apps/ana.log': ana, 'apps/ben.log': ben };
-const answer = 'ana wrote 25 times after it had passed to ben';
+const answer = 'ana wrote 25 times after the lock had passed to ben';
 
 const tar = (files: Files) =>
   packTar(Object.entries(files).map(([name, body]) => ({ header: { name, size: body.length }, body })));

@@ -35,7 +35,7 @@ test('the picture tells who got the lock, and who still relied on it', async () 
   await zootrope('open', ...traces, '--out', out);
   const picture = readFileSync(out, 'utf8');
   expect(picture).toContain('ben gets the lock, with fencing token 7.');
-  expect(picture).toContain('ana stops relying on it.');
+  expect(picture).toContain('ana stops believing that it holds the lock.');
 });
 
 test('other clients’ traces show when a killed client’s session ended, but not what it believed', async () => {
@@ -49,11 +49,13 @@ test('other clients’ traces show when a killed client’s session ended, but n
   expect(holdings).toEqual(whole.holdings);
 });
 
-const asPermits = (name: string) => linesOf(name).map((line) => line.replaceAll('__lock__', '-lease-of-1-lock-'));
+const asPermits = (name: string) => linesOf(name).map((line) => line.replaceAll('__lock__', '-lease-of-2-lock-'));
 
 test('the report says how long a client believed in a permit that it had lost', async () => {
   const { says } = await read({ ana: asPermits('ana'), ben: asPermits('ben') });
-  expect(says).toMatch(/^ana lost a lease of .* For another 3\.7 s, ana believed that it was still a holder\.$/);
+  expect(says).toMatch(
+    /^ana wrongly believed for at least 3\.7 s that it held a permit of \S+ Meanwhile, ben held a permit\. /,
+  );
 });
 
 test('a trace alone doesn’t date a loss, or clear its client', async () => {
@@ -95,7 +97,7 @@ test('with the servers’ log, a trace adds what its client believed', async () 
     join(folder, 'picture.html'),
   );
   expect(stdout).toMatch(
-    /^Two clients believed they held \/jobs\/report for 3\.1 s\. .*\nWhen: 2026-12-22 04:34:58 UTC\n/,
+    /^ana wrongly believed for 3\.7 s that it held \/jobs\/report\. Meanwhile, ben and client 0002 each .*\nWhen: 2026-12-22 04:34:58 UTC\n/,
   );
   const alone = await callZootrope('open', join(fixture, 'server'), '--out', join(folder, 'picture.html'));
   expect(alone.stdout).toMatch(/^Client 0000 lost \/jobs\/report while holding it: .* for 4 s /);
@@ -106,6 +108,6 @@ test('the worst is drawn, and other locks are listed with their times', async ()
   writeFileSync(other, linesOf('cy').join('').replaceAll('/jobs/report', '/jobs/other'));
   const traces = ['ana', 'ben'].map((name) => join(fixture, `${name}.ndjson`));
   const { stdout } = await callZootrope('open', ...traces, other, '--out', join(folder, 'picture.html'));
-  expect(stdout).toMatch(/^Two clients believed they held \/jobs\/report/);
+  expect(stdout).toMatch(/^ana wrongly believed .* that it held \/jobs\/report/);
   expect(stdout).toContain('\n  2026-12-22 04:35:01 UTC  /jobs/other  no loss known\n');
 });

@@ -1,4 +1,5 @@
 /** What the two kinds of check have in common: their text, and what judging one yields. */
+import type { Ephemeral } from '../../../incidents/ephemeral.ts';
 import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
 import type { Gap } from '../../../text/verdict.ts';
 import type { Request } from '../../../zk/messages.ts';
@@ -22,6 +23,8 @@ export interface Violation {
   session: string;
   /** The other session in the story: the lock's holder, the later holder that was overwritten, or the session that lost it. */
   holder?: string | undefined;
+  /** The znodes of all who held the lock, for a write. */
+  holders?: readonly Ephemeral[];
   kind: 'beside-holder' | 'over-later-holder' | 'after-loss' | 'lock-free' | 'under-read-lock';
   /** The client that probably made it, on a new session without a name. */
   likelyName?: string | undefined;

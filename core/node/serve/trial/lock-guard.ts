@@ -109,7 +109,16 @@ export function lockGuard(lock: string, held: readonly Ephemeral[], context: Gua
       const wrong = holder
         ? onHoldersWrite(holder, proposal, changes)
         : onUnlockedWrite(proposal, changes, before[0]?.session, state);
-      if (wrong) suspects.push({ atMs, zxid, session, lock, likelyName: turns.likelyNameOf(session), ...wrong });
+      if (wrong)
+        suspects.push({
+          atMs,
+          zxid,
+          session,
+          lock,
+          holders: before,
+          likelyName: turns.likelyNameOf(session),
+          ...wrong,
+        });
       for (const { type, path } of changes) if (type === 'delete') state.written.delete(path);
     },
   };

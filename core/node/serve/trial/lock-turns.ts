@@ -1,6 +1,8 @@
 /** Follows who holds one lock during a trial, and who has lost it. */
+import { tellHolders } from '../../../analysis/check/gate-story.ts';
 import type { Ephemeral } from '../../../incidents/ephemeral.ts';
 import type { Proposal } from '../../../simulator/sim/changes/proposal.ts';
+import { formatList } from '../../../text/sentence.ts';
 import type { CheckCoverage } from './check-coverage.ts';
 import type { Exposure } from './exposure.ts';
 import type { Journal } from './journal.ts';
@@ -16,6 +18,18 @@ interface TurnsContext {
 /** @returns how a holder lost its lock. */
 export function describeLoss(session: string, { endOf }: TransactionObserver): string {
   return endOf(session) === 'expired' ? 'its session expired' : 'its znode was deleted';
+}
+
+/** @returns `the lock`, or `its permit`. */
+export function ownShareOf(lock: string, { incidentAt }: TransactionObserver): string {
+  return incidentAt(lock)?.purpose === 'semaphore' ? 'its permit' : 'the lock';
+}
+
+/** @returns `while ana held it`, or `while ana and bo each held a permit`. */
+export function whileHeldBy(holders: readonly Ephemeral[], nameOf: (session: string) => string): string {
+  const names = [...new Set(holders.map(({ session }) => nameOf(session)))];
+  if (holders[0]?.kind !== 'lease') return `while ${formatList(names) || 'nobody'} held it`;
+  return `while ${tellHolders('semaphore', names)}`;
 }
 
 /** Ends the description of a write, or a request, by a holder of the lock's read side. */

@@ -5,7 +5,15 @@ import type { Gap } from '../../../text/verdict.ts';
 import type { CheckPaths, Mismatch } from './check-coverage.ts';
 import type { ClaimContext, CheckFinding, LockClaim, SentCall, Violation } from './claim.ts';
 import { openExposure, type Exposure } from './exposure.ts';
-import { describeLoss, lockTurns, underReadLock, type LockTurns, type NamedTurns } from './lock-turns.ts';
+import {
+  describeLoss,
+  ownShareOf,
+  whileHeldBy,
+  lockTurns,
+  underReadLock,
+  type LockTurns,
+  type NamedTurns,
+} from './lock-turns.ts';
 import { fillPattern, fitsPattern, isNearMiss, matchPath } from './path-pattern.ts';
 import { decodePath, looseItemsIn, normalizePath } from './request-path.ts';
 import { senderDoubt } from './sender-doubt.ts';
@@ -79,7 +87,8 @@ export function requestClaim(check: CheckPaths, context: ClaimContext): LockClai
     const loss = lossBehind(sessions, fitting);
     const session = sessions.length > 0 ? (loss?.session ?? sessions.at(-1)) : undefined;
     const broken = loss?.lock ?? needed;
-    const holder = locks.like(broken).flatMap(([, turns]) => turns.holders())[0];
+    const holders = locks.like(broken).flatMap(([, turns]) => turns.holders());
+    const [holder] = holders;
     const event = journal.add({ type: 'called', session, method: call.method, path: call.path, lock: broken });
     violations.push({
       atMs: event.atMs,
@@ -91,7 +100,7 @@ export function requestClaim(check: CheckPaths, context: ClaimContext): LockClai
       kind: holder ? 'beside-holder' : 'lock-free',
     });
     reasons.push(
-      `${call.method} ${call.path} was sent without ${broken}, ${describe(session, holder, loss, observer)}`,
+      `${call.method} ${call.path} was sent without ${broken}, ${describe(session, holders, loss, observer)}`,
     );
   }
 
@@ -225,7 +234,7 @@ function lossBehind(sessions: readonly string[], locks: readonly NamedTurns[]): 
 
 function describe(
   sender: string | undefined,
-  holder: Ephemeral | undefined,
+  holders: readonly Ephemeral[],
   loss: Loss | undefined,
   observer: TransactionObserver,
 ): string {
@@ -233,7 +242,8 @@ function describe(
   const cause = loss && describeLoss(loss.session, observer);
   if (sender === undefined)
     return `while nobody held it${loss ? `, after ${nameOf(loss.session)} had lost it (${cause})` : ''}`;
-  const rival = holder ? `while ${nameOf(holder.session)} held it` : '';
-  if (!loss) return `by ${nameOf(sender)} ${rival || 'while nobody held it'}`;
-  return `by ${nameOf(sender)} after it had lost the lock (${cause})${rival && `, ${rival}`}`;
+  const rivals = whileHeldBy(holders, nameOf);
+  if (!loss) return `by ${nameOf(sender)} ${rivals}`;
+  const lost = `by ${nameOf(sender)} after it had lost ${ownShareOf(loss.lock, observer)} (${cause})`;
+  return holders.length > 0 ? `${lost}, ${rivals}` : lost;
 }

@@ -36,7 +36,7 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
   const lastServers = new Map<string, string>();
   const cutOffServers = new Map<string, string>();
 
-  const { incidentAt, ...locks } = lockQueries(() => log);
+  const locks = lockQueries(() => log);
 
   function end(session: string, how: 'closed' | 'expired'): void {
     const server = lastServers.get(session);
@@ -116,7 +116,7 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
     timeoutsOf: (session: string) => timeouts.get(session),
     /** A session's server, if that was cut off from the others when the session expired. */
     cutOffServerOf: (session: string) => cutOffServers.get(session),
-    possibleDowngrades: (lock: string) => readers.possibleDowngrades(incidentAt(lock)?.queue.ephemerals ?? []),
+    possibleDowngrades: (lock: string) => readers.possibleDowngrades(locks.incidentAt(lock)?.queue.ephemerals ?? []),
     queues: () => log.queues().map(readers.withKnownWaiters),
   };
 }

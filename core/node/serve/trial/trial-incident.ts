@@ -1,13 +1,14 @@
-import { type Incident, incidentsIn } from '../../../incidents/incident.ts';
+import { tellFalseBelief } from '../../../analysis/check/gate-story.ts';
+import { worstOf } from '../../../analysis/facts/gate/account.ts';
+import { type Incident, incidentsIn, type LockLoss } from '../../../incidents/incident.ts';
 import type { Aftermath } from '../../../incidents/aftermath.ts';
 import { capitalizeName, type NameOf } from '../../../incidents/names.ts';
 import { incidentHeadline } from '../../../incidents/headline.ts';
-import type { Headline } from '../../../incidents/wording.ts';
+import { falseBeliefAfter, incidentAccount } from '../../../incidents/gate-evidence.ts';
 import { drawIncident, laneHeight, type IncidentDrawing } from '../../../incidents/drawing.ts';
 import type { NamedIncident } from '../../../incidents/explain.ts';
 import { incidentSvg } from '../../../incidents/picture.ts';
 import type { ServerHistory } from '../../../incidents/read-history.ts';
-import { counted } from '../../../text/count.ts';
 import { emptyLane, type Timeline, type Lane, type Span } from '../../../pictures/timeline/timeline.ts';
 import type { Cluster } from '../serve.ts';
 import type { Violation } from './claim.ts';
@@ -103,20 +104,18 @@ export function trialIncident(trial: Trial<Cluster>): TrialIncident | undefined 
   const checked = all[0] ?? claims[0];
   const found = incidentsIn(queues).find(({ path }) => checked === undefined || fitsPattern(path, checked.lock));
   if (!found) return undefined;
-  const cause =
-    violation &&
-    found.losses.findLast(
-      ({ lost }) =>
-        lost.toMs <= violation.atMs && observer.nameOf(lost.ephemeral.session) === observer.nameOf(violation.session),
-    );
-  const incident = cause?.successor ? { ...found, ...cause } : found;
-  const aftermath = lateWritesIn(incident, trial);
-  const isForced = incident.lost !== undefined && plan.hasExpired(incident.lost.ephemeral.session);
   const { nameOf } = observer;
-  const headline = isForced
-    ? forcedExpiry(incident, nameOf, aftermath)
-    : incidentHeadline(incident, { nameOf, aftermath });
-  if (violation && !aftermath)
+  const late = found.losses.flatMap((loss) => {
+    const aftermath = lateWorkAfter(loss, found, trial);
+    return aftermath ? { ...loss, aftermath } : [];
+  });
+  const account = incidentAccount(found, late, nameOf);
+  const worst = worstOf(account.falseBeliefs);
+  const { aftermath, ...loss } = late.find(({ lost }) => falseBeliefAfter(account, lost) === worst) ?? {};
+  const incident = aftermath ? { ...found, successor: undefined, ...loss } : found;
+  const isForced = incident.lost !== undefined && plan.hasExpired(incident.lost.ephemeral.session);
+  const headline = incidentHeadline(incident, { nameOf, aftermath, account, isForced });
+  if (violation && !aftermath?.writes)
     headline.text = `${capitalizeName(nameOf(violation.session))} wrote ${violation.path} ${whatWasWrong(violation)}. ${headline.text}`;
   const call = all[0]?.event;
   if (call)
@@ -128,7 +127,7 @@ export function trialIncident(trial: Trial<Cluster>): TrialIncident | undefined 
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );
   const history = { queues, fromMs: 0, toMs: nowMs(), transactions: 0, gaps: [], notes };
-  return { named: { incident, nameOf, headline, aftermath }, history };
+  return { named: { incident, nameOf, headline, aftermath, account }, history };
 }
 
 function whatWasWrong({ kind, readers }: Violation): string {
@@ -142,25 +141,40 @@ function doubtsAbout(trial: Trial<Cluster>): string[] {
   return [...claims.flatMap(({ why }) => why ?? []), ...notesOn(claims)];
 }
 
-function forcedExpiry({ path, lost, successor }: Incident, nameOf: NameOf, aftermath: Aftermath | undefined): Headline {
-  const passed = successor ? ` ${capitalizeName(nameOf(successor.ephemeral.session))} got it after that.` : '';
-  const late = aftermath?.writes
-    ? ` ${capitalizeName(aftermath.name)} then made ${counted(aftermath.writes.length, 'writes')} without the lock.`
-    : '';
-  const text = `${capitalizeName(nameOf(lost!.ephemeral.session))} lost ${path} while holding it: a fault ended its session.${passed}${late}`;
-  return { text, topic: successor ? 'overlapping-holders' : 'absent-holder' };
-}
-
-/** A client that writes after the lock has passed to another still believes that it holds it. */
-function lateWritesIn({ path, lost }: Incident, { observer, claims }: Trial<Cluster>): Aftermath | undefined {
-  if (!lost) return undefined;
+/** A client that writes or sends a request after its loss, and before its next turn, still believes that it holds the lock. */
+function lateWorkAfter(
+  { lost }: LockLoss,
+  { path, holdings }: Incident,
+  { observer, claims }: Trial<Cluster>,
+): Aftermath | undefined {
   const { session } = lost.ephemeral;
   // The same client, though on a new session.
   const name = observer.nameOf(session);
-  const writes = claims
+  const againMs = holdings.find(
+    (next) => next.fromMs >= lost.toMs && observer.nameOf(next.ephemeral.session) === name,
+  )?.fromMs;
+  const late = claims
     .flatMap(({ violations }) => violations)
-    .filter(({ lock, readers, event }) => lock === path && !readers && !event)
-    .filter((violation) => violation.atMs >= lost.toMs && observer.nameOf(violation.session) === name)
-    .map(({ atMs }) => atMs);
-  return writes.length === 0 ? undefined : { name, session, writes, believesUntilMs: writes.at(-1)!, clock: 'leader' };
+    .filter(({ lock, readers, event }) => lock === path && !readers && (!event || event.session !== undefined))
+    .filter(
+      (own) => own.atMs >= lost.toMs && own.atMs <= (againMs ?? Infinity) && observer.nameOf(own.session) === name,
+    )
+    .sort((a, b) => a.atMs - b.atMs);
+  if (late.length === 0) return undefined;
+  const writes = late.flatMap(({ event, atMs }) => (event ? [] : atMs));
+  return {
+    name,
+    session,
+    ...(writes.length > 0 && { writes }),
+    believesUntilMs: late.at(-1)!.atMs,
+    isOpenEnded: true,
+    clock: 'leader',
+  };
+}
+
+/** @returns who went on without the lock, for how long, and who held it meanwhile; undefined if nobody did. */
+export function falseBeliefIn(trial: Trial<Cluster>): string | undefined {
+  const { account, incident } = trialIncident(trial)?.named ?? {};
+  const belief = falseBeliefAfter(account, incident?.lost);
+  return belief && capitalizeName(tellFalseBelief(account!, belief));
 }

@@ -24,6 +24,7 @@ import type { Cluster } from '../serve.ts';
 import type { TrialEvent } from './journal.ts';
 import type { LockHolding, RequestEvent, TestContext, TrialHistory, TrialReport } from './test-context.ts';
 import { holdingsIn, isLost, type TrialHolding } from './trial-holdings.ts';
+import { falseBeliefIn } from './trial-incident.ts';
 import {
   columnOf,
   excerptOf,
@@ -52,7 +53,7 @@ interface Source {
 type ReportStep = TrialStep & { event?: TrialEvent; request?: string };
 
 /** The picture should fit on a screen. The page has more. */
-const pictureExcerpt: ExcerptSize = { before: 8, after: 1, faults: 3, clients: 3 };
+const pictureExcerpt: ExcerptSize = { before: 8, after: 1, faults: 3, clients: 4 };
 /** No client has this name. */
 const serviceColumn = '\0service';
 
@@ -127,10 +128,16 @@ function titleOf({
   return `${write} after ${isLost(former) ? 'losing' : 'releasing'} ${lock}`;
 }
 
-function outcomesOf({ story }: Source, { why, claims }: ShownVerdict, { failure }: TestContext): SequenceOutcome[] {
+function outcomesOf(
+  { trial, story }: Source,
+  { why, claims }: ShownVerdict,
+  { failure }: TestContext,
+): SequenceOutcome[] {
   // A figure carries one verdict: that of a broken check, or else the test's own.
   if (failure !== undefined && story.lock === undefined) return [{ text: failure, look: 'harm' }];
   const lines = captionsOf({ why, claims }).slice(0, 6);
+  const belief = falseBeliefIn(trial);
+  if (belief !== undefined) lines.splice(1, 0, belief);
   const hasFailed = why !== '' || failure !== undefined;
   return lines.map((text, at) => ({ text, look: at === 0 && hasFailed ? 'harm' : 'plain' }));
 }
@@ -142,9 +149,10 @@ function diagramOf(
 ): { sequence: Sequence; steps: ReportStep[] } {
   const { trial, story, holdings, former } = source;
   const [harm] = story.harmful;
-  const rival = holdings.findLast(({ start }) => harm && start.atMs <= harm.atMs);
+  const earlier = holdings.filter(({ start }) => harm && start.atMs <= harm.atMs);
+  const rivals = [earlier.at(-1), ...earlier.filter(({ end }) => !end || end.atMs > harm!.atMs)];
   const lost = harm ? former : holdings.findLast(isLost);
-  const shown = excerptOf(story, trial, size, [lost?.start, lost?.end, rival?.start]);
+  const shown = excerptOf(story, trial, size, [lost?.start, lost?.end, ...rivals.map((rival) => rival?.start)]);
   const hasArrows = service !== undefined && harm?.type === 'called' && harm.session !== undefined;
   const own = shown
     .map((event) => ({ ...reportStep(event, source), event }))
@@ -238,7 +246,7 @@ function requestBars(steps: readonly ReportStep[]): SequencePeriod[] {
   );
 }
 
-/** A bar for each holding whose start is shown, and a red one from the end of the culprit's to its write. */
+/** A bar for each holding of a client that is shown, and a red one from the end of the culprit's to its write. */
 function lockBars({ trial, story, holdings, former, zeroMs }: Source, steps: readonly ReportStep[]): SequencePeriod[] {
   const rows = new Map(steps.map(({ event }, row) => [event, row]));
   const placeOf = (event: TrialEvent | undefined) =>
@@ -246,13 +254,15 @@ function lockBars({ trial, story, holdings, former, zeroMs }: Source, steps: rea
   const bar = (look: SequencePeriod['look'], start: TrialEvent, from: TrialEvent, to: TrialEvent | undefined) => ({
     column: columnOf(start, trial),
     look,
-    from: placeOf(from),
+    from: Math.max(0, placeOf(from)),
     to: placeOf(to),
   });
   const [harm] = story.harmful;
   // Without a broken check beside it, green would suggest that the test went well.
+  const columns = new Set(steps.flatMap(({ row }) => columnsOf(row)));
+  const spansRow = ({ start, end }: TrialHolding): boolean => Math.ceil(placeOf(start)) <= placeOf(end);
   const bars = holdings
-    .filter(({ start }) => rows.has(start))
+    .filter((holding) => rows.has(holding.start) || (columns.has(columnOf(holding.start, trial)) && spansRow(holding)))
     .map(({ start, end }) => bar(harm ? 'holds' : 'status', start, start, end));
   const isCulprit = former && columnOf(former.start, trial) === columnOf(harm!, trial);
   return isCulprit ? [...bars, bar('harms', former.start, former.end!, harm)] : bars;
