@@ -1,12 +1,10 @@
 /** Reads what recordings show of locks, elections and registrations, and the traces that zootrope/client wrote up to 0.8. */
-import { numberOf, textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import type { RecordOf, TraceHeader, TraceRecord, Typed } from '../trace/record.ts';
+import type { RecordOf, TraceHeader, TraceRecord } from '../trace/record.ts';
 import { decodeLines, decodeText } from '../text/decode.ts';
-import { baseName } from '../zk/paths.ts';
-import { isLoss, newEphemeral, type End, type Ephemeral } from './ephemeral.ts';
+import type { Ephemeral } from './ephemeral.ts';
 import { addObservations, type ClientTrace, queuesOfTraces } from './trace-queues.ts';
-import { queuePosition } from './znode-paths.ts';
+import { ClientTraceReader, isEntered, isRegistering } from './trace-steps.ts';
 import { timestampReader } from './client-log/timestamps.ts';
 import { isCutShort, isHeader, readHeader, readRecord, TraceError } from '../trace/ndjson.ts';
 import { fileName, type NamedFile, Unreadable } from './files.ts';
@@ -103,16 +101,16 @@ export function readClientTrace(file: NamedFile, name: string): ClientTraceFile[
 
 /** Passes each record to the reader of its client. */
 function fileReader(name: string, note: (text: string) => void) {
-  const readers = new Map<string, ReturnType<typeof clientTraceReader>>();
+  const readers = new Map<string, ClientTraceReader>();
   /** What an observer saw, on the clock of the ephemerals. */
   const znodes: RecordOf<'znode'>[] = [];
   let [startedAtMs, lastMs, isRecording, isShared] = [0, 0, false, false];
   let [isObserved, hasGaps] = [true, false];
 
-  function readerOf(actor: string): ReturnType<typeof clientTraceReader> {
+  function readerOf(actor: string): ClientTraceReader {
     const client = isShared ? participantOf(actor) : name;
     if (!readers.has(client)) {
-      readers.set(client, clientTraceReader(client));
+      readers.set(client, new ClientTraceReader(client));
       readers.get(client)!.begin(startedAtMs);
     }
     return readers.get(client)!;
@@ -151,7 +149,7 @@ function fileReader(name: string, note: (text: string) => void) {
     traces(isDamaged: boolean): ClientTrace[] {
       for (const reader of readers.values()) reader.loseTrack(lastMs);
       const traces =
-        readers.size === 0 ? [clientTraceReader(name).trace] : [...readers.values()].map(({ trace }) => trace);
+        readers.size === 0 ? [new ClientTraceReader(name).trace] : [...readers.values()].map(({ trace }) => trace);
       for (const trace of traces) Object.assign(trace, { isObserved, hasGaps: hasGaps || isDamaged });
       addObservations(traces, znodes);
       return traces;
@@ -175,9 +173,6 @@ function isUsable(record: TraceRecord, startedAtMs: number): boolean {
     return !isRegistering(effect) || hasPath(effect['request']);
   });
 }
-
-const isEntered = ({ type, id, error }: Typed) => type === 'replied' && /\benter$/.test(id as string) && error === null;
-const isRegistering = ({ type, id }: Typed) => type === 'submit' && id === 'register';
 
 function startOf(file: string, line: string, number: number): { atMs: number; header: TraceHeader } {
   try {
@@ -214,145 +209,4 @@ export function historyOfTraces(
     source: 'clients',
     stoppedAtMs: queues.every(({ ephemerals }) => ephemerals.every(isEarly)) ? undefined : toMs,
   };
-}
-
-export function clientTraceReader(name: string) {
-  const trace: ClientTrace = {
-    name,
-    sessions: new Set(),
-    sureUntilMs: new Map(),
-    openEnded: new Set(),
-    ephemerals: [],
-    unrecorded: [],
-    confirmed: new Set(),
-    gone: new Map(),
-    isObserved: false,
-    hasGaps: false,
-  };
-  const { sureUntilMs, openEnded, ephemerals, gone } = trace;
-  /** The ids of its sessions, by their addresses. */
-  const sessionIds = new Map<string, string>();
-  /** By the address of the machine that owns it. */
-  const byActor = new Map<string, Ephemeral>();
-  const entries = new Map<string, string>();
-  /** The addresses of the locks that were certain of their turn when they began to release it. */
-  const releasing = new Set<string>();
-  /** When each lock began its release. The server may confirm that long after the next holder has begun. */
-  const releasedMs = new Map<Ephemeral | undefined, number>();
-  let [startedAtMs, lastMs, session] = [0, 0, ''];
-  let timeoutMs: number | undefined;
-
-  function addEphemeral(actor: string, path: string, token: number): Ephemeral {
-    const ephemeral = newEphemeral(path, queuePosition(path), session, token, lastMs);
-    ephemeral.timeoutMs = timeoutMs;
-    ephemerals.push(ephemeral);
-    byActor.set(actor, ephemeral);
-    return ephemeral;
-  }
-
-  function endEphemeral(actor: string, end: End): void {
-    const ephemeral = byActor.get(actor);
-    if (!ephemeral) return;
-    ephemeral.toMs = (end === 'released' ? releasedMs.get(ephemeral) : undefined) ?? lastMs;
-    releasedMs.delete(ephemeral);
-    ephemeral.end = end;
-    ephemeral.endKnownBy = isLoss(ephemeral) ? 'owner' : undefined;
-    byActor.delete(actor);
-    if (end !== 'unseen') doubt(ephemeral);
-  }
-
-  function doubt(ephemeral: Ephemeral | undefined): void {
-    if (ephemeral && !sureUntilMs.has(baseName(ephemeral.path))) sureUntilMs.set(baseName(ephemeral.path), lastMs);
-  }
-
-  function hold(ephemeral: Ephemeral): void {
-    ephemeral.heldFromMs ??= lastMs;
-    sureUntilMs.delete(baseName(ephemeral.path));
-    openEnded.delete(baseName(ephemeral.path));
-  }
-
-  function meetSession(id: string, grantedMs: number | undefined): void {
-    session = id;
-    trace.sessions.add(id);
-    timeoutMs = grantedMs ?? timeoutMs;
-  }
-
-  function onStep({ actor, event, from, to, effects }: RecordOf<'step'>): void {
-    if (event.type === 'notified' && event['event'] === 'NodeDeleted' && !gone.has(event['path'] as string))
-      gone.set(event['path'] as string, lastMs);
-    if (isEntered(event)) {
-      const { path, stat } = event['body'] as { path: string; stat: { czxid: number } };
-      addEphemeral(actor, path, stat.czxid);
-    }
-    for (const effect of effects) {
-      if (effect.type === 'connected' && textOf(effect, 'sessionId'))
-        meetSession(textOf(effect, 'sessionId')!, numberOf(effect, 'timeoutMs'));
-      if (effect.type === 'connected') sessionIds.set(actor, session);
-      if (effect.type === 'held')
-        hold(byActor.get(actor) ?? addEphemeral(actor, effect['path'] as string, effect['token'] as number));
-      if (effect.type === 'doubted') doubt(byActor.get(actor));
-      if (effect.type === 'lost') endEphemeral(actor, endBy(event) ?? 'removed');
-      // `withLock` closes its own session as it releases, without waiting for the answer.
-      const isGivenBack = event.type === 'closed' && releasing.has(actor);
-      const own = byActor.get(actor);
-      if (own && effect.type === 'released' && (isGivenBack || event['error'] === null)) trace.confirmed.add(own);
-      if (effect.type === 'released' || effect.type === 'failed')
-        endEphemeral(actor, isGivenBack ? 'released' : (endBy(event) ?? 'released'));
-      if (isRegistering(effect)) entries.set(actor, (effect['request'] as { path: string }).path);
-    }
-    // A client that closes its session knows that its locks go with it.
-    if (to === 'closing') for (const own of byActor.values()) if (own.session === sessionIds.get(actor)) doubt(own);
-    if (to === 'releasing') doubt(byActor.get(actor));
-    if (to === 'releasing' && from !== to) releasedMs.set(byActor.get(actor), lastMs);
-    if (to !== 'releasing') releasing.delete(actor);
-    else if (from === 'held') releasing.add(actor);
-    const entry = entries.get(actor);
-    if (entry === undefined) return;
-    if (to === 'registered' && !byActor.has(actor)) hold(addEphemeral(actor, entry, 0));
-    // If it is registering again, it has lost its entry.
-    const end = endBy(event) ?? (to === 'withdrawn' ? 'released' : /^registering/.test(to) ? 'removed' : undefined);
-    if (end) endEphemeral(actor, end);
-  }
-
-  /** The process is gone, and its session ended some time after its last record. */
-  function abandon(): void {
-    for (const actor of byActor.keys()) endEphemeral(actor, 'unseen');
-    entries.clear();
-  }
-
-  return {
-    trace,
-    /** A process began to write, perhaps after another had been killed. */
-    begin(atMs: number): void {
-      abandon();
-      startedAtMs = atMs;
-    },
-    die(atMs: number): void {
-      lastMs = atMs;
-      byActor.forEach(doubt);
-      abandon();
-    },
-    /** The records end or have a gap here, so any belief may have lasted longer. */
-    loseTrack(atMs: number): void {
-      lastMs = atMs;
-      for (const own of byActor.values()) if (!sureUntilMs.has(baseName(own.path))) openEnded.add(baseName(own.path));
-      byActor.forEach(doubt);
-    },
-    /** Records were dropped, so nothing is known about how the turns under way have ended. */
-    forget(): void {
-      for (const open of byActor.values()) ephemerals.splice(ephemerals.indexOf(open), 1);
-      byActor.clear();
-    },
-    add(record: TraceRecord): void {
-      lastMs = startedAtMs + record.atMs;
-      if (record.kind === 'session') meetSession(record.session, record.expiresMs && record.expiresMs - record.atMs);
-      if (record.kind === 'step') onStep(record);
-    },
-  };
-}
-
-/** How the session ended, if this event reports that. */
-function endBy({ type, error }: Typed): End | undefined {
-  if (type === 'expired' || error === 'SessionExpired') return 'expired';
-  return type === 'closed' ? 'closed' : undefined;
 }

@@ -4,9 +4,9 @@ import { drive } from '../machines/fixtures/drive.ts';
 import { lockMachine } from '../machines/lock/lock.ts';
 import { registrarMachine } from '../machines/registry/registrar.ts';
 import type { TraceRecord, Typed } from '../trace/record.ts';
-import { clientTraceReader } from './client-trace.ts';
 import { incidentsIn } from './incident.ts';
 import { queuesOfTraces } from './trace-queues.ts';
+import { ClientTraceReader } from './trace-steps.ts';
 
 const path = '/services/web/ana';
 
@@ -21,15 +21,15 @@ function steps(...heard: [event: Typed, to: string][]): TraceRecord[] {
 const answered = { type: 'replied', id: 'register', error: null };
 
 test('a registration ends when another client deletes it, and starts again when it is restored', () => {
-  const { trace, begin, add } = clientTraceReader('ana');
-  begin(0);
+  const reader = new ClientTraceReader('ana');
+  const { trace } = reader;
   for (const record of steps(
     [{ type: 'connected' }, 'registering.making'],
     [answered, 'registered'],
     [{ type: 'notified', event: 'NodeDeleted', path }, 'registering.making'],
     [answered, 'registered'],
   ))
-    add(record);
+    reader.add(record);
   expect(trace.ephemerals).toMatchObject([
     { path, fromMs: 1000, toMs: 2000, end: 'removed' },
     { path, fromMs: 3000, toMs: undefined },
@@ -37,8 +37,8 @@ test('a registration ends when another client deletes it, and starts again when 
 });
 
 test('a registration lasts until its session expires, and again until it is withdrawn', () => {
-  const { trace, begin, add } = clientTraceReader('ana');
-  begin(0);
+  const reader = new ClientTraceReader('ana');
+  const { trace } = reader;
   for (const record of steps(
     [{ type: 'connected' }, 'registering.making'],
     [answered, 'registered'],
@@ -48,7 +48,7 @@ test('a registration lasts until its session expires, and again until it is with
     [{ type: 'withdraw' }, 'withdrawing.looking'],
     [{ type: 'replied', id: 'delete', error: null }, 'withdrawn'],
   ))
-    add(record);
+    reader.add(record);
   expect(trace.ephemerals).toMatchObject([
     { path, kind: 'entry', fromMs: 1000, toMs: 2000, end: 'expired' },
     { path, kind: 'entry', fromMs: 4000, toMs: 6000, end: 'released' },
@@ -95,19 +95,19 @@ test.each([
     { path: own, token: 40, fromMs: 2000, heldFromMs: 3000, toMs: 4000, end: 'released' },
   ],
 ])('what the machines of today write is read: a %s', (_kind, records, ephemeral) => {
-  const { trace, begin, add } = clientTraceReader('ana');
-  begin(0);
-  for (const record of records) add(record);
+  const reader = new ClientTraceReader('ana');
+  const { trace } = reader;
+  for (const record of records) reader.add(record);
   expect(trace.ephemerals).toMatchObject([ephemeral]);
   expect([...trace.sureUntilMs.values()]).toEqual([4000]);
 });
 
 test('a lock that is taken and released within one millisecond was held', () => {
-  const { trace, begin, add } = clientTraceReader('ana');
+  const reader = new ClientTraceReader('ana');
+  const { trace } = reader;
   const effects = [{ type: 'held', path: '/jobs/report/a-lock-0000000000', token: 7 }, { type: 'released' }];
-  begin(0);
   for (const [seq, effect] of effects.entries())
-    add({
+    reader.add({
       seq,
       atMs: 5,
       actor: '1/lock',
