@@ -14,4 +14,6 @@ export const downloadLimits = {
   prebuiltView: 40_000,
   /** What a page loads before it responds: about a second on a slow mobile connection. */
   firstScripts: 170_000,
+  /** A program that imports only `retry`, with XState and valibot. */
+  retryAlone: 45_000,
 };

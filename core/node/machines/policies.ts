@@ -28,12 +28,11 @@ import { defaultMeaningOf, type ErrorMeaning } from './error-meaning.ts';
 import { httpCalls, requestsOf } from './http.ts';
 import type { StackedPolicy, StateChange } from './machine-pool.ts';
 import * as schemas from './option-schemas.ts';
+import { amount, callersDeadline, optionals, someErrors, wrapperOptions } from './option-schemas.ts';
 import { correctedRules } from './presets.ts';
 import { combined, type RepeatSettings } from './repeats.ts';
 import { plainCalls, Stack, type CallOptions } from './work.ts';
 import type { ArgumentsOf, InnermostOf, MoreSignatures, WorkFunction } from './wrapper-types.ts';
-
-const { amount, callersDeadline, optionals, someErrors, wrapperOptions } = schemas;
 
 /** The function that a wrapper returns. It has the parameters of your function, and returns a promise. */
 export interface Policy<F extends WorkFunction> {
@@ -321,8 +320,8 @@ export const stackings = new WeakMap<object, Stacking>();
 /** The results of `with` that say whether a call may be repeated, and the wrappers around those, which have to obey that too. */
 const declarations = new WeakMap<object, Pick<CallOptions, 'idempotent' | 'key'>>();
 
-/** The host runs the function itself, so a layer needs nothing real below it. */
-const bottom = layers.endpointLayer('');
+/** The host runs the function itself, and never looks at the layer below. A real one would bring its machine into bundles. */
+const bottom = {} as Layer;
 
 /** Adds a policy to the stack that `work` belongs to, or starts a new stack. */
 function addPolicy<F extends WorkFunction>(
