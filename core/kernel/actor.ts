@@ -106,10 +106,15 @@ export interface Timer {
 /** An event as its machine receives it: a clocked actor also gets the time. */
 export function clockedEvent({ actor }: ActorInstance, event: Typed, nowUs: number): Typed {
   if (!actor.clocked) return event;
-  // Equivalent to `{ ...event, nowMs }`, which is slow when it adds a field.
+  const copy = extensibleCopy(event);
+  copy['nowMs'] = nowUs / 1000;
+  return copy;
+}
+
+/** Equivalent to `{ ...event }`, but adding a field to the result of a spread is several times slower. */
+export function extensibleCopy(event: Typed): Typed {
   const copy: Record<string, unknown> = {};
   for (const field in event) copy[field] = event[field];
-  copy['nowMs'] = nowUs / 1000;
   return copy as Typed;
 }
 

@@ -39,7 +39,7 @@ interface Branch<Item> extends Summary {
 
 type TreeNode<Item> = TableRow<Item> | Branch<Item>;
 
-const maxChildren = 12;
+const maxChildren = 16;
 
 export const emptyTable: CallTable<never> = { length: 0, nextOrder: 0, root: undefined };
 
@@ -47,8 +47,8 @@ export const emptyTable: CallTable<never> = { length: 0, nextOrder: 0, root: und
 export function withRow<Item>(table: CallTable<Item>, id: string, item: Item, timeMs?: number): CallTable<Item> {
   const order = table.nextOrder;
   const row: TableRow<Item> = { id, order, oldest: order, timeMs, item };
-  const nodes = table.root ? inserted(table.root, row) : [row];
-  const root = table.root && nodes.length === 1 ? (nodes[0] as Branch<Item>) : branchOf(nodes);
+  const children = table.root ? inserted(table.root, row) : [row];
+  const root = branchOf(children.length > maxChildren ? split(children, row) : children);
   return { length: table.length + 1, nextOrder: order + 1, root };
 }
 
@@ -125,17 +125,29 @@ function rowsWhere<Item>({ root }: CallTable<Item>, isWanted: (node: Summary) =>
   return rows.sort((a, b) => a.order - b.order);
 }
 
-/** @returns the branch with the row added, or split in two if it would have too many children. */
-function inserted<Item>({ children }: Branch<Item>, row: TableRow<Item>): Branch<Item>[] {
+/** @returns the children of a branch with the row added. There may be one too many. */
+function inserted<Item>({ children }: Branch<Item>, row: TableRow<Item>): TreeNode<Item>[] {
   const index = indexFor(children, row.id, row.order);
   const nearest = Math.min(index, children.length - 1);
   const child = children[nearest]!;
-  const grown =
-    'children' in child ? children.toSpliced(nearest, 1, ...inserted(child, row)) : children.toSpliced(index, 0, row);
-  if (grown.length <= maxChildren) return [branchOf(grown)];
+  if (!('children' in child)) return children.toSpliced(index, 0, row);
+  const grown = inserted(child, row);
+  return grown.length > maxChildren
+    ? children.toSpliced(nearest, 1, ...split(grown, row))
+    : withChild(children, nearest, branchOf(grown));
+}
+
+function split<Item>(nodes: readonly TreeNode<Item>[], added: RowKey): Branch<Item>[] {
   // Numbered calls arrive in order, so nothing more will be added to the left part, and it may as well be full.
-  const half = index >= children.length ? maxChildren : grown.length >> 1;
-  return [branchOf(grown.slice(0, half)), branchOf(grown.slice(half))];
+  const half = nodes.at(-1)!.order === added.order ? maxChildren : nodes.length >> 1;
+  return [branchOf(nodes.slice(0, half)), branchOf(nodes.slice(half))];
+}
+
+/** Equivalent to `nodes.with(index, node)`, which is slower. */
+function withChild<Item>(nodes: readonly TreeNode<Item>[], index: number, node: TreeNode<Item>): TreeNode<Item>[] {
+  const copy = nodes.slice();
+  copy[index] = node;
+  return copy;
 }
 
 /** @returns the branch with the row replaced or removed, or undefined if that leaves it empty. */
@@ -147,7 +159,7 @@ function replaced<Item>(
   const index = indexFor(children, row.id, row.order);
   const child = children[index]!;
   const changed = 'children' in child ? replaced(child, row, replacement) : replacement;
-  if (changed) return branchOf(children.with(index, changed));
+  if (changed) return branchOf(withChild(children, index, changed));
   return children.length === 1 ? undefined : branchOf(children.toSpliced(index, 1));
 }
 
@@ -164,8 +176,11 @@ function branchOf<Item>(children: readonly TreeNode<Item>[]): Branch<Item> {
 
 /** @returns the index of the first node that doesn't come before this key, or the length if all do. */
 function indexFor(nodes: readonly Summary[], id: string, order: number): number {
-  let low = 0;
+  // Most calls arrive and end in the order of their numbers, so the ends are tried first.
+  if (!comesBefore(nodes[0]!, id, order)) return 0;
+  let low = 1;
   let high = nodes.length;
+  if (comesBefore(nodes[high - 1]!, id, order)) return high;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (comesBefore(nodes[middle]!, id, order)) low = middle + 1;
@@ -177,5 +192,5 @@ function indexFor(nodes: readonly Summary[], id: string, order: number): number 
 /** Shorter ids come first, so that numbered calls are sorted by number, and consecutive changes touch the same path. */
 function comesBefore(node: Summary, id: string, order: number): boolean {
   if (node.id.length !== id.length) return node.id.length < id.length;
-  return node.id === id ? node.order < order : node.id < id;
+  return node.order < order ? node.id <= id : node.id < id;
 }

@@ -22,7 +22,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { types, type Clocked } from '../plan.ts';
-import { isMadeFor, forwardedCall, settled, turnedAway, failure } from './layer.ts';
+import { isMadeFor, limitedCall, forwardedCall, settled, turnedAway, failure } from './layer.ts';
 import type { Call, Cancel, Connected, Reconfigured, Settled, Addressed, LayerMessage } from './layer.ts';
 
 /** The defaults are those of the wrapper `timeout`. */
@@ -174,7 +174,6 @@ function leftMs({ endsAtMs }: CallTimeoutContext, { nowMs }: CallTimeoutEvent): 
 }
 
 function passed(context: CallTimeoutContext, event: Clocked<Call>): Call {
-  const { leftMs: _, ...made } = forwardedCall(event, context.name);
-  const left = endOf(context, event) - event.nowMs;
-  return left < Infinity && context.callersDeadline === 'kept' ? { ...made, leftMs: left } : made;
+  const passedMs = context.callersDeadline === 'kept' ? endOf(context, event) - event.nowMs : Infinity;
+  return limitedCall(event, context.name, passedMs);
 }

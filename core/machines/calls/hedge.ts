@@ -20,7 +20,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { planAction, types, type Clocked, type Plan } from '../plan.ts';
-import { forwardedCall, turnedAway, settled } from './layer.ts';
+import { forwardedCall, limitedCall, turnedAway, settled } from './layer.ts';
 import type { Call, Cancel, Failure, Settled, Addressed, LayerMessage } from './layer.ts';
 import { forbidsCopies, mayCopy } from './may-repeat.ts';
 
@@ -141,11 +141,9 @@ export const hedgeDefaults: Omit<HedgeInput, 'name'> = {
 function nextCopy(context: HedgeContext, nowMs: number): Step {
   const copies = context.copies + 1;
   const call = `${context.call!.call}.${copies}`;
-  const { leftMs: _, ...asked } = context.call!;
-  const made = { ...asked, call, from: context.name, attempt: copies };
-  const leftMs = context.deadlineAtMs - nowMs;
+  const made = limitedCall(context.call!, context.name, context.deadlineAtMs - nowMs, { id: call, attempt: copies });
   const change = { ...context, copies, underWay: context.underWay.concat(call), nextInMs: context.hedgingDelayMs };
-  return { change, effects: [leftMs < Infinity ? { ...made, leftMs } : made] };
+  return { change, effects: [made] };
 }
 
 /** Whether an answer decides the call: a success, a fatal failure, or the last that there will be. */

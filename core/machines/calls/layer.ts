@@ -117,12 +117,39 @@ export function failure(error: string, definite: boolean): Failure {
 
 /** A call as a policy passes it down: with `waitedMs` taken off its deadline, and without the fields that its delivery added. */
 export function forwardedCall(asked: Call, from: string, waitedMs = 0): Call {
-  // Copied field by field, because object rest is slow and this runs for every call.
+  const copy = copyOf(asked, from, true);
+  if (asked.leftMs !== undefined) copy.leftMs = Math.max(0, asked.leftMs - waitedMs);
+  return copy;
+}
+
+/**
+ * Like `forwardedCall`, for a policy that sets the deadline itself.
+ *
+ * @param leftMs Infinity for no deadline.
+ * @param attempt makes the result an attempt at the call.
+ */
+export function limitedCall(
+  asked: Call,
+  from: string,
+  leftMs: number,
+  attempt?: { id: string; attempt: number },
+): Call {
+  const copy = copyOf(asked, from, false);
+  if (attempt) {
+    copy.call = attempt.id;
+    copy.attempt = attempt.attempt;
+  }
+  if (leftMs < Infinity) copy.leftMs = leftMs;
+  return copy;
+}
+
+/** Copies field by field, because object rest is slow and this runs for every call. */
+function copyOf(asked: Call, from: string, keepsDeadline: boolean): Call {
   const copy: Record<string, unknown> = {};
   for (const field in asked)
-    if (field !== 'nowMs' && field !== 'stalledMs' && field !== 'to') copy[field] = asked[field as keyof Call];
+    if (field !== 'nowMs' && field !== 'stalledMs' && field !== 'to' && (keepsDeadline || field !== 'leftMs'))
+      copy[field] = asked[field as keyof Call];
   copy['from'] = from;
-  if (asked.leftMs !== undefined) copy['leftMs'] = Math.max(0, asked.leftMs - waitedMs);
   return copy as unknown as Call;
 }
 

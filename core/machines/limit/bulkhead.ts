@@ -183,8 +183,8 @@ function come(places: BulkheadState, asked: Clocked<Call>): Step {
   if (places.sheds && cannotMeet(asked.leftMs, backlog))
     return { change: { nowMs }, effects: [turnedAway(asked, 'shed')] };
   if (!full) {
-    const next = admitted({ ...places, nowMs, waiting: withRow(places.waiting, asked.call, waiter) });
-    return { change: next.change, effects: [...next.effects, ...draws(places)] };
+    const next = admitted(places, { nowMs, waiting: withRow(places.waiting, asked.call, waiter) });
+    return { change: next.change, effects: [...next.effects, ...draws(places.rule, places.limit)] };
   }
   if (places.waiting.length >= places.queueLength) return { change: { nowMs }, effects: [turnedAway(asked, 'full')] };
   const patienceMs = Math.min(places.maxWaitMs ?? Infinity, asked.leftMs ?? Infinity);
@@ -197,11 +197,11 @@ function leave(places: BulkheadState, { call: id, outcome, nowMs, keepsPlace }: 
   const ours = rowOf(places.inside, id);
   if (!ours || ours.item.isAbandoned) return updates({ nowMs });
   const known = learned(places, ours.item, outcome, nowMs);
-  const left = { ...places, ...known, nowMs, inside: ended(places.inside, ours, keepsPlace) };
-  const next = admitted(left);
+  const { limit = places.limit } = known;
+  const next = admitted(places, { nowMs, limit, inside: ended(places.inside, ours, keepsPlace) });
   return {
     change: Object.assign(known, next.change),
-    effects: [settled(ours.item, outcome), ...next.effects, ...draws(left)],
+    effects: [settled(ours.item, outcome), ...next.effects, ...draws(places.rule, limit)],
   };
 }
 
@@ -213,7 +213,7 @@ function jitter({ limit }: BulkheadState, { draw, nowMs }: Clocked<DrawResult>):
   return updates({ limit: drawn(limit, draw), nowMs });
 }
 
-function draws({ rule, limit }: BulkheadState): BulkheadEffect[] {
+function draws(rule: LimitRule, limit: Limit): BulkheadEffect[] {
   return probeNeedsDraw(rule, limit) ? [{ type: 'draw' }] : [];
 }
 
@@ -223,8 +223,7 @@ function draws({ rule, limit }: BulkheadState): BulkheadEffect[] {
  */
 function takeBack(places: BulkheadState, { call: id, nowMs, keepsPlace }: Ending<Cancel>): Step {
   const ours = rowOf(places.inside, id);
-  const next = admitted({
-    ...places,
+  const next = admitted(places, {
     nowMs,
     inside: ours ? ended(places.inside, ours, keepsPlace) : places.inside,
     waiting: withoutId(places.waiting, id),
@@ -239,7 +238,7 @@ function takeBack(places: BulkheadState, { call: id, nowMs, keepsPlace }: Ending
 function resize(places: BulkheadState, { nowMs, ...event }: Clocked<Resized>): Step {
   const { maxConcurrent, queueLength = places.queueLength } = event;
   const limit = maxConcurrent === undefined ? places.limit : startingLimit({ kind: 'fixed', limit: maxConcurrent });
-  const next = admitted({ ...places, limit, nowMs });
+  const next = admitted(places, { limit, nowMs });
   const { waiting = emptyTable } = next.change;
   const refused = withoutWaiters(waiting, waiting.length > queueLength ? rowsOf(waiting).slice(queueLength) : []);
   return {
@@ -268,8 +267,10 @@ function patienceLeftMs({ waiting, nowMs }: BulkheadState): number | undefined {
   return firstMs === undefined ? undefined : Math.max(0, firstMs - nowMs);
 }
 
-/** Admits waiters in order of arrival while there are free places. */
-function admitted({ name, limit, inside, waiting, nowMs }: BulkheadState): Step {
+/** Admits waiters in order of arrival while there are free places, once `change` has been made. */
+function admitted(places: BulkheadState, change: Clocked<Partial<BulkheadState>>): Step {
+  const { nowMs, limit = places.limit } = change;
+  let { inside = places.inside, waiting = places.waiting } = change;
   const effects: BulkheadEffect[] = [];
   while (waiting.length > 0 && inside.length < permitsOf(limit)) {
     const next = oldestRow(waiting)!;
@@ -277,7 +278,7 @@ function admitted({ name, limit, inside, waiting, nowMs }: BulkheadState): Step 
     const { call, from } = asked;
     waiting = withoutRow(waiting, next);
     inside = withRow(inside, call, { call, from, sinceMs: nowMs, inFlight: inside.length + 1 });
-    effects.push(forwardedCall(asked, name, nowMs - sinceMs));
+    effects.push(forwardedCall(asked, places.name, nowMs - sinceMs));
   }
   return { change: { nowMs, inside, waiting }, effects };
 }

@@ -26,7 +26,7 @@
 
 import { assign, emit, setup } from 'xstate';
 import { isRandom, nextWait, type BackoffWait } from './backoff.ts';
-import { forwardedCall, settled, turnedAway } from '../calls/layer.ts';
+import { limitedCall, settled, turnedAway } from '../calls/layer.ts';
 import type { Call, Cancel, Failure, Reconfigured, Settled, LayerMessage, Addressed } from '../calls/layer.ts';
 import { mayRetry } from '../calls/may-repeat.ts';
 import { recording, types, type Clocked, type DrawResult } from '../plan.ts';
@@ -191,11 +191,8 @@ function patienceMs({ policy: { tryTimeoutMs = Infinity }, deadlineAtMs }: Retry
  * on either.
  */
 function attemptOf(context: RetryContext, nowMs: number): Call {
-  const { id, name, attempt, policy } = context;
-  const { leftMs: _, ...call } = forwardedCall(context.call!, name);
-  const made: Call = { ...call, call: id, attempt };
-  const leftMs = policy.callersDeadline === 'kept' ? patienceMs(context, nowMs) : Infinity;
-  return leftMs === Infinity ? made : { ...made, leftMs };
+  const leftMs = context.policy.callersDeadline === 'kept' ? patienceMs(context, nowMs) : Infinity;
+  return limitedCall(context.call!, context.name, leftMs, context);
 }
 
 function isWorthIt({ call, policy: { retryOn, whenUnsure }, last }: RetryContext): boolean {

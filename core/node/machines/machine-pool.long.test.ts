@@ -83,3 +83,13 @@ test('the records of large bursts replay', async () => {
   expect(records.map(({ actor }) => actor)).toContain('retry/600');
   expect(replay({ records } as Trace, policy.actors()).records).toEqual(records);
 });
+
+test('an effect in a record stays as it was emitted when the next wrapper receives it', async () => {
+  const effects: unknown[] = [];
+  const onRecord = (record: TraceRecord) => void (record.kind === 'step' && effects.push(...record.effects));
+  const ended = retry(timeout(echoAfter(10)), { onRecord })(1);
+  await vi.runAllTimersAsync();
+  await ended;
+  expect(effects).toMatchObject([{ type: 'call' }, { type: 'call' }, { type: 'settled' }, { type: 'settled' }]);
+  for (const effect of effects) expect(effect).not.toHaveProperty('nowMs');
+});

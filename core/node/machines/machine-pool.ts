@@ -49,10 +49,13 @@ export interface CallStep {
   record: Omit<StepRecord, 'seq'>;
 }
 
-export interface PendingEffect {
-  effect: Typed;
+/** A step whose effects have yet to be routed. */
+export interface PendingStep extends Omit<CallStep, 'call'> {
+  /** The machine's call at that step, if it handles one at a time. */
+  call: string | undefined;
   by: PolicyMachine;
-  cause: number;
+  seq: number;
+  next: PendingStep | undefined;
 }
 
 /** How many machines a policy keeps for later calls. Each takes about a kilobyte. */
@@ -105,15 +108,16 @@ export function busyMachines(policy: StackedPolicy): ReadonlyMap<string, PolicyM
 
 type Clock = Pick<ReturnType<typeof policyClock>, 'now' | 'isRealTime'>;
 
-/** The machines' steps go to listeners and are not kept. Their effects queue up in `effects`. */
+/** The machines' steps go to listeners and are not kept. They queue up for `takeStep`. */
 export class MachinePool {
-  readonly effects: (PendingEffect | CallStep)[] = [];
   readonly policies = new Map<string, StackedPolicy>();
   readonly #clock: Clock;
   readonly #kernel = new Kernel({});
   readonly #stateListeners = new Map<object, (change: StateChange) => void>();
   readonly #recordListeners: ((record: TraceRecord) => void)[] = [];
   #steps = 0;
+  #firstPending: PendingStep | undefined;
+  #lastPending: PendingStep | undefined;
   #recording: StackRecording | undefined;
 
   constructor(clock: Clock) {
@@ -133,7 +137,7 @@ export class MachinePool {
   #start(policy: StackedPolicy): PolicyMachine {
     const machine = new PolicyMachine(policy, policy.vacant.pop() ?? policy.machines.length, this.#kernel);
     policy.machines[machine.number] = machine;
-    this.#step(this.#clock.now(), machine, joinEvent, null);
+    this.#step(this.#clock.now(), machine, { type: joinEvent.type }, null);
     return machine;
   }
 
@@ -160,6 +164,7 @@ export class MachinePool {
     policy.machines.length = keptMachines;
   }
 
+  /** @param event gets the time added and goes into a record, so nothing else may refer to it. */
   deliver(machine: PolicyMachine, event: Typed, cause: number | null): void {
     // The machine has ended, because its call was cancelled while this event was on its way.
     if (!machine.instance.state) return;
@@ -168,7 +173,8 @@ export class MachinePool {
     const isMetered = stalls !== undefined && this.#clock.isRealTime();
     const pending = isMetered ? (machine.instance.state.context as BreakerContext).inFlight.length : 0;
     const stalledMs = stalls?.read(nowMs, pending);
-    this.#step(nowMs, machine, stalledMs ? withStalls(event, stalledMs) : event, cause);
+    if (stalledMs) event['stalledMs'] = stalledMs;
+    this.#step(nowMs, machine, event, cause);
   }
 
   /** @returns undefined if the machine has ended, as one that has given up on a call may have when the answer comes. */
@@ -183,6 +189,16 @@ export class MachinePool {
     // A listener of one step may cancel the call of another, and thereby end its machine.
     const machines = steps.map(({ actor }) => this.at(actor)!);
     steps.forEach((step, index) => this.#onStep(step, null, machines[index]!));
+  }
+
+  /** @returns the oldest step that hasn't been taken yet. */
+  takeStep(): PendingStep | undefined {
+    const step = this.#firstPending;
+    if (!step) return undefined;
+    this.#firstPending = step.next;
+    if (!step.next) this.#lastPending = undefined;
+    step.next = undefined;
+    return step;
   }
 
   nextDeadlineMs(): number | undefined {
@@ -207,8 +223,7 @@ export class MachinePool {
   };
 
   #step(nowMs: number, machine: PolicyMachine, event: Typed, cause: number | null): void {
-    for (const step of this.#kernel.deliverTo(nowMs, machine.instance, event).records)
-      this.#onStep(step as StepRecord, cause, machine);
+    this.#onStep(this.#kernel.stepUnlisted(nowMs, machine.instance, event) as StepRecord, cause, machine);
   }
 
   #onStep(record: StepRecord, cause: number | null, by: PolicyMachine): void {
@@ -219,8 +234,10 @@ export class MachinePool {
     if (record.to !== record.from) by.state = topLevelOf(record.to);
     const to = by.state;
     // Queued, because a listener may cancel the call.
-    if (by.call !== undefined) this.effects.push({ call: by.call, layer, record });
-    for (const effect of record.effects) this.effects.push({ effect, by, cause: seq });
+    const pending: PendingStep = { call: by.call, layer, record, by, seq, next: undefined };
+    if (this.#lastPending) this.#lastPending.next = pending;
+    else this.#firstPending = pending;
+    this.#lastPending = pending;
     if (this.#recordListeners.length > 0) {
       const whole = numbered(record, seq, cause);
       for (const listener of this.#recordListeners) listener(whole);
@@ -241,14 +258,6 @@ function recordingOf(machine: PolicyMachine, { recorder, id: stack }: StackRecor
   const started = recorder.machine({ machine: machine.machine.id, input, ...place });
   recordings.set(machine, started);
   return started;
-}
-
-/** Equivalent to `{ ...event, stalledMs }`, which is slow when it adds a field. */
-function withStalls(event: Typed, stalledMs: number): Typed {
-  const copy: Record<string, unknown> = {};
-  for (const field in event) copy[field] = event[field];
-  copy['stalledMs'] = stalledMs;
-  return copy as Typed;
 }
 
 function topLevelOf(state: string): string {

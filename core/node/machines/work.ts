@@ -11,6 +11,7 @@ import { discardFailure } from './discard-response.ts';
 import { outside, PolicyHost, type CallProgress } from './host.ts';
 import { isFailure, type ErrorMeaning } from './error-meaning.ts';
 import type { CallStep, StackedPolicy } from './machine-pool.ts';
+import { callName, PendingCalls, type NumberedCall } from './pending-calls.ts';
 import { cancelled, openForSlowness, PolicyError } from './policy-error.ts';
 import { adviceAfterTimeout, isRepeatable, isSafe, markAnswer, marksSoFar, safetyOf } from './repeats.ts';
 import type { Evidence, RepeatSettings, Safety } from './repeats.ts';
@@ -74,7 +75,7 @@ export function plainCalls(work: AnyFunction): Prepare {
   };
 }
 
-interface PendingCall extends LimitedCall {
+interface PendingCall extends LimitedCall, NumberedCall<PendingCall> {
   name: string;
   args: unknown[];
   prepared: PreparedCall;
@@ -123,7 +124,7 @@ export class Stack {
   readonly meaningOf: Classifier;
   readonly #prepare: Prepare;
   /** A call stays here while its caller waits for it, or a policy waits for one of its attempts. */
-  readonly #pending = new Map<string, PendingCall>();
+  readonly #pending = new PendingCalls<PendingCall>();
   #waitingCallers = 0;
   #calls = 0;
 
@@ -133,13 +134,13 @@ export class Stack {
     this.host = new PolicyHost({
       work: (call, cause) => this.#start(call, cause),
       stopWork: (call, limit) => {
-        const attempt = this.#entryOf(call)?.attempts.find((each) => each.call === call);
+        const attempt = this.#pending.find(call)?.attempts.find((each) => each.call === call);
         if (attempt) this.#abort(attempt, limit);
       },
       stillRunning: (call) => {
-        const running = this.#entryOf(call)?.attempts.filter(
-          (each) => each.work.isRunning && isMadeFor(each.call, call),
-        );
+        const running = this.#pending
+          .find(call)
+          ?.attempts.filter((each) => each.work.isRunning && isMadeFor(each.call, call));
         return running?.length ? Promise.all(running.map(({ work }) => work.stopped)) : undefined;
       },
       settled: (settled) => this.#answerCaller(settled),
@@ -166,8 +167,11 @@ export class Stack {
       const { signal } = prepared;
       signal?.throwIfAborted();
       const safety = safetyOf(prepared.evidence, options, settings);
+      const number = ++this.#calls;
       const caller: PendingCall = {
-        name: `call#${++this.#calls}`,
+        number,
+        next: undefined,
+        name: callName(number),
         args,
         prepared,
         isWaiting: true,
@@ -186,7 +190,7 @@ export class Stack {
         stopListening: undefined,
       };
       if (signal) this.#cancelOnAbort(policy, caller, signal);
-      this.#pending.set(caller.name, caller);
+      this.#pending.add(caller);
       this.#waitingCallers++;
       this.host.machines.recording?.called(caller);
       const call: RepeatableCall = { type: 'call', call: caller.name, from: outside };
@@ -202,15 +206,9 @@ export class Stack {
     caller.stopListening = whenAborted(signal, () => this.#cancel(policy, caller, signal.reason));
   }
 
-  /** Finds `call#3` for `call#3.1.2`. */
-  #entryOf(call: string): PendingCall | undefined {
-    const dot = call.indexOf('.');
-    return this.#pending.get(dot < 0 ? call : call.slice(0, dot));
-  }
-
-  /** Like `#entryOf`, but only while the caller waits. */
+  /** Finds `call#3` for `call#3.1.2`, while its caller waits. */
   #callerOf(call: string): PendingCall | undefined {
-    const caller = this.#entryOf(call);
+    const caller = this.#pending.find(call);
     return caller?.isWaiting ? caller : undefined;
   }
 
@@ -299,8 +297,10 @@ export class Stack {
   }
 
   /** A limit also waits for abandoned attempts. Without one, work that never ends must not keep its call in memory. */
-  #dropIfOver({ name, isWaiting, attempts }: PendingCall): void {
-    if (!isWaiting && !attempts.some(({ isAwaited }) => isAwaited || this.host.hasLimit)) this.#pending.delete(name);
+  #dropIfOver(caller: PendingCall): void {
+    if (caller.isWaiting) return;
+    for (const { isAwaited } of caller.attempts) if (isAwaited || this.host.hasLimit) return;
+    this.#pending.remove(caller);
   }
 
   #removeLater(attempt: Attempt): void {
