@@ -2,8 +2,8 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { rolldown, type InputOptions } from 'rolldown';
 import { describe, expect, test } from 'vitest';
+import { bundleOf } from './bundle-of.ts';
 import { downloadLimits } from './download-limits.ts';
 
 /** The machines that each export runs. An export that isn't listed must bring none. */
@@ -37,33 +37,21 @@ const machinesOf: Record<string, string[]> = {
 
 const entries = ['machines/index.js', 'machines/zookeeper.js', 'client.js'].map((file) => `dist/core/node/${file}`);
 
-async function bundleOf(entry: string, name: string, options: InputOptions = {}): Promise<string> {
-  const program = `export { ${name} } from ${JSON.stringify(resolve(entry))};`;
-  const plugin = {
-    name: 'program',
-    resolveId: { filter: { id: /^program$/ }, handler: (id: string) => id },
-    load: { filter: { id: /^program$/ }, handler: () => program },
-  };
-  const build = await rolldown({ input: 'program', platform: 'node', plugins: [plugin], ...options });
-  const { output } = await build.generate({ minify: true });
-  await build.close();
-  return output[0].code;
-}
-
 describe.each(entries)('%s', async (entry) => {
   const names = Object.keys((await import(pathToFileURL(entry).href)) as object);
 
   test.each(names)('a bundle of %s has only the machines that it runs', async (name) => {
-    const code = await bundleOf(entry, name, { external: ['xstate', 'valibot'] });
+    const code = await bundleOf(resolve(entry), name, { external: ['xstate', 'valibot'] });
     const ids = [...code.matchAll(/createMachine\(\{id:.(\w+)/g)].map(([, id]) => id);
     expect(ids.sort()).toEqual(machinesOf[name] ?? []);
   });
 });
 
 test('a bundle of retry is within its limit, and retries', async () => {
-  const code = await bundleOf(entries[0]!, 'retry', { platform: 'browser' });
+  const code = await bundleOf(resolve(entries[0]!), 'retry', { platform: 'browser' });
   expect(gzipSync(code).length).toBeLessThanOrEqual(downloadLimits.retryAlone);
-  const { retry } = await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`);
+  const url = `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`;
+  const { retry } = (await import(url)) as typeof import('../../core/node/machines/index.ts');
   let attempts = 0;
   const work = async () => (++attempts < 3 ? Promise.reject(new Error('not yet')) : attempts);
   expect(await retry(work, { backoff: { kind: 'none' } })()).toBe(3);

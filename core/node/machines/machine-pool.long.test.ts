@@ -86,7 +86,7 @@ test('the records of large bursts replay', async () => {
 
 test('an effect in a record stays as it was emitted when the next wrapper receives it', async () => {
   const effects: unknown[] = [];
-  const onRecord = (record: TraceRecord) => void (record.kind === 'step' && effects.push(...record.effects));
+  const onRecord = (record: TraceRecord) => void effects.push(...(record.kind === 'step' ? record.effects : []));
   const ended = retry(timeout(echoAfter(10)), { onRecord })(1);
   await vi.runAllTimersAsync();
   await ended;

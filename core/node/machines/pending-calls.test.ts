@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { callName, PendingCalls, type NumberedCall } from './pending-calls.ts';
+import { callName, PendingCalls } from './pending-calls.ts';
 
-interface Call extends NumberedCall<Call> {}
+interface Call {
+  number: number;
+  next: Call | undefined;
+}
 
 test('it finds the calls that were added and not removed, also by the names of their attempts', () => {
   // Many of these numbers share a bucket, and the last ones need more than 32 bits.

@@ -15,7 +15,7 @@ const prefix = 'call#';
 const fewestBuckets = 16;
 
 export function callName(number: number): string {
-  return prefix + number;
+  return `${prefix}${number}`;
 }
 
 /** @returns 3 for `call#3`, and for its attempts, such as `call#3.1.2`. */

@@ -14,7 +14,8 @@ import type { AdaptiveLimitInput } from '../../machines/limit/adaptive-limit.ts'
 import type { BulkheadInput } from '../../machines/limit/bulkhead.ts';
 import { timeoutsCorrected, type CallTimeoutInput } from '../../machines/calls/call-timeout.ts';
 import type { HedgeInput } from '../../machines/calls/hedge.ts';
-import * as layers from '../../machines/stack/layers.ts';
+import { breakerLayer, retryLayer, timeoutLayer } from '../../machines/stack/call-layers.ts';
+import * as layers from '../../machines/stack/load-layers.ts';
 import type { LimiterPolicyInput } from '../../machines/limit/limiter-policy.ts';
 import type { RetryBudgetInput } from '../../machines/retry/budget-layer.ts';
 import { corrected as boundedRetry, transientErrors, type RetryPolicy } from '../../machines/retry/policy.ts';
@@ -122,7 +123,7 @@ export function circuitBreaker<F extends WorkFunction>(
   if (given && ignoresSlowMs(given))
     throw ineffective('circuitBreaker', 'rules.slowMs', "these rules don't count slow calls");
   const rules = given ?? correctedRules(changes);
-  const policy = addPolicy(work, options, layers.breakerLayer(bottom, rules));
+  const policy = addPolicy(work, options, breakerLayer(bottom, rules));
   const { stack, stacked } = stackings.get(policy)!;
   const types = ['isolate', 'disable', 'observe', 'trip', 'reset'];
   const commands = Object.fromEntries(types.map((type) => [type, () => stack.host.command(stacked!, { type })]));
@@ -163,7 +164,7 @@ export function retry<F extends WorkFunction>(
 ): MoreSignatures<F> & Policy<F> {
   const { whenUnsure, ...given } = ownOptions('retry', retryOptions, work, options);
   const deadlineMs = longEnough(boundedRetry.deadlineMs!, given.tryTimeoutMs);
-  const layer = layers.retryLayer(bottom, { ...boundedRetry, retryOn: retriedErrors, deadlineMs, ...given });
+  const layer = retryLayer(bottom, { ...boundedRetry, retryOn: retriedErrors, deadlineMs, ...given });
   return addPolicy(work, options, layer, {
     allowsAny: whenUnsure === 'always',
     needsProof: whenUnsure === 'ifIdempotent',
@@ -278,7 +279,7 @@ export function timeout<F extends WorkFunction>(
       'timeout: options.connectTimeoutMs needs a function that reports when it has connected; write withContext(({ connected }, ...args) => …), or use totalMs',
     );
   const totalMs = longEnough(timeoutsCorrected.totalMs!, given.connectTimeoutMs, given.readTimeoutMs);
-  return addPolicy(work, options, layers.timeoutLayer(bottom, { totalMs, ...given }), {
+  return addPolicy(work, options, timeoutLayer(bottom, { totalMs, ...given }), {
     retriesTimeouts: false,
   });
 }

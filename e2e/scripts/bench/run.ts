@@ -19,6 +19,7 @@
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *   wrappers CPU time of a call through each wrapper and machine, with 20,000 calls pending beside 200 (target: twice as
  *            much), and of the breaker beside opossum (twice as much) and cockatiel
+ *   imports  the gzipped bundle of one export, and the CPU time to import its package unbundled, beside other libraries
  *   recording CPU time of a call and of a lock, with recording off (no more than without a recorder) and on
  *   embeds   what each kind of <zootrope-figure> downloads, gzipped
  *   designs  a design's search, in runs a second and memory, and the CPU time to run and draw ten times the messages (12 times);
@@ -29,7 +30,8 @@
  *
  * --against compares `locks`, `open`, `frame`, `take`, `scrub`, `press`, `drag`, `calls`, `recording`, `embeds` and `designs` with
  * another checkout, which must be built. --no-build uses dist/site as it is.
- * --row limits `wrappers` to a row, such as `retry`, or to a group of rows: `functions`, `actors` or `failures`.
+ * --row limits `wrappers` to a row, such as `retry`, or to a group of rows: `functions`, `actors`, `failures`, or
+ * `compared` for the wrappers that opossum and cockatiel also have.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.
@@ -41,6 +43,7 @@ import { benchDesigns } from './designs.ts';
 import { benchDrag } from './drag.ts';
 import { benchEmbeds } from './embeds.ts';
 import { benchFixtures } from './fixtures.ts';
+import { benchImports } from './imports.ts';
 import { benchKernel } from './kernel.ts';
 import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
@@ -70,6 +73,7 @@ const benches = {
   drag: benchDrag,
   calls: benchCalls,
   wrappers: benchWrappers,
+  imports: benchImports,
   recording: benchRecording,
   embeds: benchEmbeds,
   designs: benchDesigns,

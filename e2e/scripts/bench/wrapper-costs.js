@@ -1,7 +1,7 @@
 /**
  * node wrapper-costs.js CHECKOUT [CONTESTANT]
  *
- * Prints, as JSON, the microseconds of CPU time that a call costs the contestant with 200 and with 20,000 calls pending.
+ * Prints, as JSON, the microseconds of CPU time that a call costs the contestant with 200, 2,000 and 20,000 calls pending.
  * Without a contestant, prints the names of all, by group. Each measurement makes 20,000 calls through a new wrapper, so it includes the
  * growth of the wrapper's tables and the garbage collection that they cause.
  */
@@ -15,7 +15,7 @@ const cockatiel = await import('cockatiel');
 const Opossum = createRequire(import.meta.url)('opossum');
 
 const totalCalls = 20_000;
-const sizes = [200, totalCalls];
+const sizes = [200, 2000, totalCalls];
 const repeats = 3;
 
 const healthy = () => new Promise((resolve) => setImmediate(resolve));
@@ -83,6 +83,10 @@ const functions = {
         breaker: new cockatiel.SamplingBreaker({ threshold: 0.5, duration: 10_000 }),
       }),
     ),
+  'cockatiel, retry': () =>
+    executing(cockatiel.retry(cockatiel.handleAll, { maxAttempts: 2, backoff: new cockatiel.ExponentialBackoff() })),
+  'cockatiel, timeout': () =>
+    executing(cockatiel.timeout(10_000, { strategy: cockatiel.TimeoutStrategy.Aggressive, abortOnReturn: false })),
   'cockatiel, bulkhead': () => executing(cockatiel.bulkhead(10, Infinity)),
 
   circuitBreaker: () => succeeding(ours.circuitBreaker(healthy)),

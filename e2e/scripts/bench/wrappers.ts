@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { markdownTable } from './markdown-table.ts';
 import { medianOf } from './rounds.ts';
 import { root } from './site.ts';
 
-const sizes = ['200', '20000'] as const;
+const sizes = ['200', '2000', '20000'] as const;
 
 /** Microseconds of CPU time for a call, by the number of pending calls. */
 type Costs = Record<(typeof sizes)[number], number>;
@@ -11,6 +12,8 @@ type Costs = Record<(typeof sizes)[number], number>;
 const comparisons = [
   ['circuitBreaker', 'opossum'],
   ['circuitBreaker', 'cockatiel, breaker'],
+  ['retry', 'cockatiel, retry'],
+  ['timeout', 'cockatiel, timeout'],
   ['bulkhead', 'cockatiel, bulkhead'],
 ] as const;
 
@@ -24,13 +27,14 @@ export async function benchWrappers(
   _against?: string,
   rows?: string[],
 ) {
-  const names = chosen(await outputOf<Record<string, string[]>>(), rows);
+  const groups = await outputOf<Record<string, string[]>>();
+  const names = chosen({ ...groups, compared: ['no wrapper', ...comparisons.flat()] }, rows);
   const costs: Record<string, Costs[]> = {};
   for (let round = 1; round <= rounds; round++)
     for (const name of names) {
       const found = await outputOf<Costs>(name);
       (costs[name] ??= []).push(found);
-      progress(`  round ${round} of ${rounds}, ${name}: ${found[200].toFixed(1)} and ${found[20000].toFixed(1)} µs`);
+      progress(`  round ${round} of ${rounds}, ${name}: ${sizes.map((size) => found[size].toFixed(1)).join(', ')} µs`);
     }
   const median = (name: string, read: (found: Costs, round: number) => number) => medianOf(costs[name]!.map(read));
   const measured = names.map((name) => [
@@ -47,25 +51,17 @@ export async function benchWrappers(
       ),
       '',
     ]);
-  const heading = ['µs of CPU time a call', '200 pending', '20,000 pending', 'ratio'];
+  const heading = ['µs of CPU time a call', '200 pending', '2,000', '20,000', '20,000 / 200'];
   return { costs, summary: markdownTable(heading, [...measured, ...compared]) };
 }
 
 function chosen(groups: Record<string, string[]>, rows = Object.keys(groups)): string[] {
-  const all = Object.values(groups).flat();
+  const all = [...new Set(Object.values(groups).flat())];
   const names = rows.flatMap((row) => (Object.hasOwn(groups, row) ? groups[row]! : [row]));
   const unknown = names.find((name) => !all.includes(name));
   if (unknown !== undefined)
     throw new Error(`there is no row "${unknown}"; there are ${[...Object.keys(groups), ...all].join('; ')}`);
   return all.filter((name) => names.includes(name));
-}
-
-/** In the form that docs/performance.md uses. */
-function markdownTable(heading: string[], rows: string[][]): string[] {
-  const widths = heading.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)));
-  return [heading, widths.map((width) => '-'.repeat(width)), ...rows].map(
-    (cells) => `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |`,
-  );
 }
 
 async function outputOf<Output>(...contestant: string[]): Promise<Output> {
