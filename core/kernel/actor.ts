@@ -20,6 +20,13 @@ export interface Actor {
   reachesFrozen?: boolean;
   /** Adds `nowMs`, the time of delivery, to every event. For machines that need to know how old things are. */
   clocked?: boolean;
+  /**
+   * A clocked actor's events get `isOverdue: true` while that timer of another actor is past due and hasn't fired yet, as
+   * after a freeze. `delay` is the name of the timer's delay. For code that checks a deadline against the clock.
+   */
+  minds?: { address: string; delay: string };
+  /** After a freeze, `holdBack` keeps its overdue timers from firing until the rest of its process has caught up. */
+  wakesLast?: boolean;
   /** The context fields that it persists before it emits anything. After a restart, the new machine gets them in its input. */
   disk?: readonly string[];
   /**

@@ -70,7 +70,9 @@ function freezeOrThaw(kernel: Kernel, { change, fault }: FaultRecord): void {
   const { type, process } = fault;
   if (typeof process !== 'string') return;
   if (change === 'begins' && (type === 'pause' || type === 'kill')) kernel.freeze(process);
-  if (change === 'ends' && type === 'pause') kernel.thaw(process);
+  if (change !== 'ends' || type !== 'pause') return;
+  kernel.thaw(process);
+  if (fault['first'] === 'timers') kernel.holdBack(process);
 }
 
 function isJoin(record: TraceRecord): boolean {
@@ -83,6 +85,8 @@ function redeliver(kernel: Kernel, record: StepRecord, actors: Actors): Batch {
   if (isJoin(record)) return kernel.join(atMs, actor, actors[actor]!);
   if (event.type === startEvent.type) return kernel.start(atMs);
   if (event.type === restartEvent.type) return kernel.restart(atMs, participantOf(actor));
-  if (event.type.startsWith('xstate.after.')) return kernel.wake(atMs);
+  kernel.letGo(actor);
+  // After a freeze, other events may come between two overdue timers.
+  if (event.type.startsWith('xstate.after.')) return kernel.wake(atMs, Math.min(atMs, kernel.nextDeadlineMs() ?? atMs));
   return kernel.deliver(atMs, actor, event);
 }

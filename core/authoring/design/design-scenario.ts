@@ -52,6 +52,7 @@ export function scenarioOf(
     faults: [],
     network: { latencyMs: [latencyMs, latencyMs], loss: 0 },
     endMs: Infinity,
+    isWorkTimer: true,
   };
 }
 
@@ -98,7 +99,7 @@ export function faultSchedule(
   }
   const { who, forMs, label } = fault;
   const common = { fromMs: roundToMicros(fromMs), forMs, label };
-  // After a long pause, the real client doubts its session before any other code runs.
+  // The real client runs on Node, which fires its overdue timers before it reads its sockets.
   const first = sessionMs === undefined ? 'news' : 'timers';
   const injected: Fault =
     fault.kind === 'partition'

@@ -173,7 +173,7 @@ export interface ClaimResult {
   atMs?: number;
   /** Only in a run as written, and if the claim is true. Its gaps and caveats call the claim “It”. */
   verdict?: Verdict;
-  /** Likewise. A sentence on what `zk.lock` has done for the design. */
+  /** Likewise. A sentence on what `zk.lock` or `zk.semaphore` has done for the design. */
   reliance?: string;
 }
 

@@ -1,15 +1,19 @@
-/** What `zk.lock` does for a design, which the author's own library may not do. */
+/** What `zk.lock` and `zk.semaphore` do for a design, which the author's own library may not do. */
 
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StepRecord, TraceRecord } from '../../trace/record.ts';
 import { codeEffects } from './code-effects.ts';
 import type { DesignRun } from './design.ts';
 import { nameOf } from './findings.ts';
+import { gatesOfSteps } from './gates.ts';
 
 const rawCalls = 'if your library doesn’t, write its steps with zk.create and zk.delete.';
 
-/** For a pass that covers many runs of a design that uses `zk.lock`. */
-export const lockCaveat: string = `This relies on zk.lock, which retries a failed release and finds its znode again after a lost reply; ${rawCalls}`;
+/** For a pass that covers many runs of a design that calls these methods. */
+export function lockCaveat(methods: readonly string[]): string {
+  const calls = methods.map((method) => `zk.${method}`).join(' or ');
+  return `This relies on ${calls}, which retries a failed release and finds its znode again after a lost reply; ${rawCalls}`;
+}
 
 export interface LockService {
   /** Of the call that was helped. */
@@ -22,11 +26,14 @@ export interface LockService {
 
 /** @returns what the lock has done about the requests that failed in this run. */
 export function lockServices({ plan, records }: DesignRun): LockService[] {
-  const services = records.filter(recoversFromLoss).map((step) => {
+  const recoveries = records.filter(recoversFromLoss).filter((step) => !endsInExpiry(records, step));
+  if (recoveries.length === 0) return [];
+  const gates = gatesOfSteps(records);
+  const services = recoveries.map((step) => {
     const who = participantOf(step.actor);
-    const { method, what } = serviceIn(step, nameOf(plan, who));
-    const relies = `This relies on zk.lock, which ${what}`;
-    const line = lineOfCall(records.slice(0, step.seq), who, method);
+    const recipe = gates.get(step.seq)?.amongOthers ?? 'lock';
+    const relies = `This relies on zk.${recipe}, which ${serviceIn(step, nameOf(plan, who))}`;
+    const line = lineOfCall(records.slice(0, step.seq), who, step.to === 'releasing' ? 'release' : recipe);
     return { line, remark: `${relies}.`, warning: `${relies}; ${rawCalls}` };
   });
   return [...new Map(services.map((service) => [`${service.line} ${service.remark}`, service])).values()];
@@ -37,12 +44,24 @@ function recoversFromLoss(record: TraceRecord): record is StepRecord {
   return record.event['error'] === 'ConnectionLoss' && record.effects.some(({ type }) => type === 'submit');
 }
 
-function serviceIn({ to }: StepRecord, name: string): { method: string; what: string } {
-  if (to === 'releasing') return { method: 'release', what: `retries ${name}’s failed release` };
-  if (to.startsWith('cleaning')) return { method: 'lock', what: `keeps trying to delete ${name}’s abandoned znode` };
-  if (/^joining\.(seeking|recognising)/.test(to))
-    return { method: 'lock', what: `looks for ${name}’s znode after a create without a reply` };
-  return { method: 'lock', what: `repeats ${name}’s request after a lost connection` };
+/** An expiry deletes the znode, so a library that had done nothing about the failure would have fared the same. */
+function endsInExpiry(records: readonly TraceRecord[], { actor, seq }: StepRecord): boolean {
+  const next = records
+    .slice(seq + 1)
+    .find(
+      (record): record is StepRecord =>
+        record.kind === 'step' &&
+        record.actor === actor &&
+        (record.event.type === 'connected' || record.event.type === 'expired'),
+    );
+  return next?.event.type === 'expired';
+}
+
+function serviceIn({ to }: StepRecord, name: string): string {
+  if (to === 'releasing') return `retries ${name}’s failed release`;
+  if (to.startsWith('cleaning')) return `keeps trying to delete ${name}’s abandoned znode`;
+  if (/^joining\.(seeking|recognising)/.test(to)) return `looks for ${name}’s znode after a create without a reply`;
+  return `repeats ${name}’s request after a lost connection`;
 }
 
 function lineOfCall(records: readonly TraceRecord[], who: string, method: string): number {

@@ -1,6 +1,6 @@
 /** Reads from a trace who still waits at its end, and whether a fault explains that. */
 
-import type { TaskState } from '../../machines/program/design-protocol.ts';
+import { lockMethods, type TaskState } from '../../machines/program/design-protocol.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StepRecord, TraceRecord } from '../../trace/record.ts';
 import { noSession } from '../../zk/messages.ts';
@@ -128,8 +128,8 @@ function readStep({ tasks, calls, timed, locks, requests }: OpenWork, step: Step
       const { task } = effect.scope;
       if (stage === 'request') requests.set(call, { task, text });
       else requests.delete(call);
-      if (method === 'lock' && stage === 'request') locks.set(task, path);
-      else if (method === 'lock') locks.delete(task);
+      if (lockMethods.includes(method) && stage === 'request') locks.set(task, path);
+      else if (lockMethods.includes(method)) locks.delete(task);
     }
     if (effect.type === 'post' && effect.message.type === 'invoke' && !effect.message.isEvent) {
       const { call: id, label, scope, line } = effect.message;

@@ -1,8 +1,8 @@
 /** `zookeeper()`: the real client, whose calls are marked as the author wrote them. A session opens on first use. */
 
 import { designOptions } from '../../machines/program/design-options.ts';
-import { designLimits, zookeeperId, type DesignMark } from '../../machines/program/design-protocol.ts';
-import { programSessionMs } from '../../machines/program/protocol.ts';
+import { designLimits, lockMethods, zookeeperId, type DesignMark } from '../../machines/program/design-protocol.ts';
+import { programSessionMs, type ProgramEvent } from '../../machines/program/protocol.ts';
 import { HeldLock } from '../../node/client/lock.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { guestClient, type GuestClient } from '../client.ts';
@@ -26,15 +26,29 @@ import { promiseOf, startTask } from './tasks.ts';
 type CallMark = Extract<DesignMark, { is: 'zk' }>;
 type Marker = (step: CallMark['step'], text: string) => void;
 
-const methods = ['lock', 'create', 'setData', 'delete', 'exists', 'getData', 'getChildren', 'close'];
+const methods = [...lockMethods, 'create', 'setData', 'delete', 'exists', 'getData', 'getChildren', 'close'];
 const properties = ['on', 'state', 'sessionId'];
 
 const declared = perProcess(() => ({ znodes: [] as [path: string, data: unknown][], line: 0 }));
 
+const beliefs = perProcess(() => ({ isInDoubt: false, locks: new Set<HeldLock>() }));
+
+/**
+ * The real client doubts its session and its locks before any code can look at them: it checks the clock when it is read, and
+ * knows of a broken connection when a request fails. Here such news takes several turns, so each turn begins with this check.
+ */
+export function checkSession({ type, error, isOverdue }: ProgramEvent): void {
+  const own = beliefs();
+  own.isInDoubt = isOverdue === true || type === 'suspended' || (type === 'replied' && error === 'ConnectionLoss');
+  if (!own.isInDoubt) return;
+  // Reading a lock's signal aborts it if that is due.
+  for (const lock of own.locks) if (lock.signal.aborted) own.locks.delete(lock);
+}
+
 export const session = perProcess((): { client: GuestClient; connected: Promise<unknown> } => {
   const sessionMs = running().plan.sessionMs!;
   emitEffect({ type: 'spawn', kind: 'session', sessionMs });
-  const client = guestClient({ opensAnother: true }, sessionMs);
+  const client = guestClient({ opensAnother: true }, sessionMs, () => beliefs().isInDoubt);
   return { client, connected: new Promise((resolve) => client.zk.on('connected', resolve)) };
 });
 
@@ -98,7 +112,7 @@ function markerFor(method: string, path: string, isEphemeral = false): Marker {
     inScope(scope, () => mark({ is: 'zk', step, call, method, path, text: labelOf(text), isEphemeral }, line));
 }
 
-function callClient(method: string, given: unknown[]): Promise<unknown> {
+export function callClient(method: string, given: unknown[]): Promise<unknown> {
   const { client, connected } = session();
   const { line } = running();
   const path = labelOf(given[0] ?? '');
@@ -118,7 +132,7 @@ function callClient(method: string, given: unknown[]): Promise<unknown> {
       return marked(
         markStep,
         () => (Reflect.get(client.zk, method) as AuthorFunction)(...values),
-        (result) => replyLabel(method, path, result),
+        (result) => replyLabel(method, path, result, values),
       );
     })
     .then((result) => (result instanceof HeldLock ? markedLock(result, path) : result));
@@ -131,7 +145,8 @@ function marked(markStep: Marker, work: () => unknown, describe: (result: unknow
       return result;
     },
     (error: unknown) => {
-      markStep('error', (error as Error).name);
+      // The error of `withLock` has its reason in a field.
+      markStep('error', (error as { error?: string }).error ?? (error as Error).name);
       throw drawn(error);
     },
   );
@@ -139,6 +154,7 @@ function marked(markStep: Marker, work: () => unknown, describe: (result: unknow
 
 function requestLabel(method: string, given: unknown[], mode: string | undefined): string {
   const [path = '', data] = given;
+  if (method === 'semaphore') return `semaphore ${formatValue(path)} (${permitCount(data)})`;
   const version = given.find((each) => typeof each === 'number') ?? -1;
   const details = [
     mode?.replace('Seq', ', seq'),
@@ -149,9 +165,14 @@ function requestLabel(method: string, given: unknown[], mode: string | undefined
   return `${method} ${formatValue(path)}${assignment}${details.length > 0 ? ` (${details.join(', ')})` : ''}`.trim();
 }
 
-function replyLabel(method: string, path: string, result: unknown): string {
+const permitCount = (permits: unknown): string => `${formatValue(permits)} permit${permits === 1 ? '' : 's'}`;
+
+function replyLabel(method: string, path: string, result: unknown, given: unknown[]): string {
+  // A token can't fence off one of several valid holders.
+  if (method === 'semaphore' && given[1] !== 1) return 'permit granted';
   switch (method) {
     case 'lock':
+    case 'semaphore':
       return `granted, token ${(result as HeldLock).token}`;
     case 'exists':
       return result ? 'exists' : 'no such znode';
@@ -170,12 +191,14 @@ function replyLabel(method: string, path: string, result: unknown): string {
 
 /** A plain object, so that a field can hold it and a claim can read its state. */
 function markedLock(lock: HeldLock, path: string): object {
+  beliefs().locks.add(lock);
   const held = {
     token: lock.token,
     get state(): string {
       return lock.state;
     },
     release(): Promise<unknown> {
+      beliefs().locks.delete(lock);
       const markStep = markerFor('release', path);
       markStep('request', `release ${path}`);
       return marked(

@@ -9,6 +9,7 @@ export const designOptions = {
   retry: ['tries', 'wait', 'factor', 'maxWait', 'jitter', 'timeout', 'deadline'],
   breaker: ['failures', 'percent', 'window', 'minCalls', 'openFor', 'trials'],
   zookeeper: ['session', 'znodes'],
+  withLock: ['permits', 'acquireWithinMs'],
   kill: ['restartAfter', 'label'],
   nth: ['nth'],
   show: ['times'],

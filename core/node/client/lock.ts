@@ -133,7 +133,8 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
     }
 
     function become(next: Exclude<LockState, 'held'>): void {
-      state = next;
+      // In a sandbox, the machine's earlier steps can arrive after the release.
+      if (state !== 'released') state = next;
       cancelWatch();
       end(next);
     }

@@ -1,4 +1,5 @@
 import type { Fault } from '../../simulator/scenario/faults.ts';
+import type { MissedEvent } from '../../simulator/scenario/waking-order.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 
 /**
@@ -7,13 +8,13 @@ import { participantOf } from '../../trace/participant-of.ts';
  */
 export function localFaults() {
   const dead = new Set<string>();
-  const paused = new Map<string, (() => void)[]>();
+  const paused = new Map<string, MissedEvent[]>();
   const blocked = new Map<string, (() => void)[]>();
 
-  function flush(waiting: Map<string, (() => void)[]>, key: string): void {
+  function take<Item>(waiting: Map<string, Item[]>, key: string): Item[] {
     const list = waiting.get(key) ?? [];
     waiting.delete(key);
-    for (const run of list) run();
+    return list;
   }
 
   return {
@@ -27,14 +28,16 @@ export function localFaults() {
     },
     /** Runs everything that waited for the fault to end. */
     end(fault: Fault): void {
-      if (fault.type === 'pause') flush(paused, fault.process);
-      if (fault.type === 'partition') flush(blocked, linkBetween(...fault.between));
+      if (fault.type === 'pause') for (const { handle } of take(paused, fault.process)) handle();
+      if (fault.type === 'partition') for (const send of take(blocked, linkBetween(...fault.between))) send();
     },
-    /** Runs an actor's event now, or when its participant resumes. */
-    whenRunning(actor: string, run: () => void): void {
+    /** Ends a pause, and leaves it to the caller to handle what the participant has missed. */
+    resume: (participant: string): MissedEvent[] => take(paused, participant),
+    /** Runs an actor's event now, or when its participant resumes. @param dueMs if the event is a timer. */
+    whenRunning(actor: string, run: () => void, dueMs?: number): void {
       if (dead.has(participantOf(actor))) return;
       const list = paused.get(participantOf(actor));
-      if (list) list.push(run);
+      if (list) list.push({ to: actor, dueMs, handle: run });
       else run();
     },
     /** Sends a message now, or when the partition heals. */

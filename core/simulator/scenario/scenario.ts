@@ -58,6 +58,8 @@ export interface Scenario {
   runsToEnd?: boolean;
   /** The run also ends once its trace has this many records. No limit if absent. */
   maxRecords?: number;
+  /** Whether `work` stands for `setTimeout`, so that it counts among the timers of a process that wakes up. */
+  isWorkTimer?: boolean;
   /** By participant, the name that its random numbers are drawn under. Its own by default. */
   roles?: ReadonlyMap<string, string>;
 }

@@ -1,9 +1,11 @@
 /** What each fault does in the simulator. A new kind of fault needs a case in `#takeEffect`. */
+import type { Batch } from '../../kernel/kernel.ts';
 import { ActiveFaults } from '../../trace/active-faults.ts';
 import type { FaultChange } from '../scenario/fault-changes.ts';
 import type { Fault } from '../scenario/faults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import type { SimWorld } from './world.ts';
+import { wakeTimersFirst } from '../scenario/waking-order.ts';
+import type { SimEvent, SimWorld } from './world.ts';
 
 type ProcessFault = Extract<Fault, { process: string }>;
 
@@ -95,9 +97,20 @@ export class FaultEffects {
       world.kernel.thaw(process);
       // Overdue timers race with waiting messages. The number is drawn even if `first` overrides it.
       const timersWin = world.random.waking(process) < 0.5;
-      if (first ? first === 'timers' : timersWin) world.applyBatch(world.kernel.wake(world.nowMs), null);
+      if (first ? first === 'timers' : timersWin) return this.#wakeToTimers(process, deferred);
     }
     for (const event of deferred) world.handle(event);
+  }
+
+  #wakeToTimers(process: string, deferred: readonly SimEvent[]): void {
+    const world = this.#world;
+    const missed = deferred.map((event) => ({
+      to: 'connection' in event ? event.connection.client : event.to,
+      dueMs: event.dueMs,
+      handle: () => world.handle(event),
+    }));
+    const apply = (batch: Batch): void => world.applyBatch(batch, null);
+    wakeTimersFirst(process, missed, { kernel: world.kernel, now: () => world.nowMs, apply });
   }
 
   #kill(process: string, cause: number): void {

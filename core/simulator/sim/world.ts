@@ -18,14 +18,15 @@ import { serverWires, type PeerEvent } from './server-wires.ts';
 import { inRoles, streamPerActor, streams } from './server/streams.ts';
 import { toUs } from './time.ts';
 
-/** A scheduled event. `cause` is the `seq` of the record that led to it. */
-type SimEvent =
+/** A scheduled event. `cause` is the `seq` of the record that led to it, and only a timer has a `dueMs`. */
+export type SimEvent = { dueMs?: number | undefined } & (
   | WireEvent
   | PeerEvent
   | { type: 'event'; to: string; event: Typed; cause: number | null }
   | { type: 'hostEvent'; to: string; event: Typed }
   /** A copy is sent anew, so it also reaches a process that has restarted since the original. */
-  | { type: 'delivery'; from: string; to: string; message: Typed; cause: number; isCopy?: boolean };
+  | { type: 'delivery'; from: string; to: string; message: Typed; cause: number; isCopy?: boolean }
+);
 
 /**
  * The state of one simulated run: the clock, the machines, the ensemble and the network between them. It routes
@@ -47,11 +48,13 @@ export class SimWorld implements LinkHost {
   readonly random: Record<'draws' | 'reconnect' | 'waking', (actor: string) => number>;
   readonly #serverWires: ReturnType<typeof serverWires>;
   readonly #trace: { records: Sink };
+  readonly #isWorkTimer: boolean;
 
   constructor(records: Sink, seed: number, scenario: Scenario) {
     const streamOf = streams(seed);
     const roleOf = inRoles(scenario.roles);
     this.#trace = { records };
+    this.#isWorkTimer = scenario.isWorkTimer === true;
     this.kernel = new Kernel(scenario.actors);
     this.ensemble = ensemble(scenario.ensemble ?? {}, { drawOf: (server) => streamOf(`election ${server}`) });
     this.network = simulatedNetwork(scenario.network, scenario.faults, streamOf, roleOf);
@@ -133,7 +136,9 @@ export class SimWorld implements LinkHost {
       }
       case 'work': {
         const event = { type: 'worked', id: request.id };
-        return this.schedule(this.nowMs + request.forMs, { type: 'event', to: actor, cause, event });
+        const atMs = this.nowMs + request.forMs;
+        const dueMs = this.#isWorkTimer ? atMs : undefined;
+        return this.schedule(atMs, { type: 'event', to: actor, cause, event, dueMs });
       }
       case 'draw':
         return this.deliver(actor, { type: 'drawn', draw: this.random.draws(actor) }, cause);

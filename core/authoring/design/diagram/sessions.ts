@@ -1,13 +1,22 @@
 /** What lives as long as a ZooKeeper session: locks and ephemeral znodes, and the expiry that ends them. */
+import { gateWords } from '../../../analysis/check/gate-story.ts';
+import { falsePartsOf } from '../../../analysis/facts/gate/account.ts';
+import {
+  periodBetween,
+  type RecordedPeriod,
+  type RecordPlace,
+  startOf,
+} from '../../../analysis/facts/recording/periods.ts';
 import { groupBy } from '../../../collections/group-by.ts';
 import { narrator, zookeeperId } from '../../../machines/program/design-protocol.ts';
 import { expiryText, holderWords, standingLegend } from '../../../pictures/sequence/rows/wording.ts';
 import { textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { ZnodeRecord } from '../../../trace/record.ts';
+import { gatesOfSteps } from '../gates.ts';
 import { type DiagramDraft, type DraftBar, type DraftRow, landmark, noteAt } from './draft.ts';
 import type { FaultDraft } from './faults.ts';
-import { type DiagramSource, pointOf, searchBy } from './source.ts';
+import { type DiagramSource, earliest, pointOf, searchBy } from './source.ts';
 
 export function readSessions(source: DiagramSource, faults: FaultDraft): DiagramDraft {
   const { records, marks, nameOf } = source;
@@ -18,7 +27,8 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
   const deletedWith = groupBy(deleted, ({ owner }) => owner);
   const deletions = searchBy(deleted, ({ path }) => path);
   const owners = announcers(source, 'session', 'connected', 'sessionId');
-  const holders = announcers(source, 'lock', 'held', 'path');
+  const bars = lockBars(source, faults, deletions.after);
+  const heldAt = new Map(bars.map(({ znode, held }) => [znode, held]));
   const rows = records.flatMap((record) => {
     if (record.kind !== 'session' || record.change !== 'expired') return [];
     const who = owners.get(record.session) ?? narrator;
@@ -26,7 +36,7 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
     const paths = (deletedWith.get(record.session) ?? [])
       .filter(({ atMs }) => atMs >= record.atMs)
       .map(({ path }) => path);
-    const held = paths.some((path) => holders.has(path)) ? 'the lock' : undefined;
+    const held = paths.map((path) => heldAt.get(path)).find(Boolean);
     return landmark(
       noteAt(pointOf(record), 'wait', expiryText(`${nameOf(who)}’s session`, { held, znode: paths.join(', ') })),
     );
@@ -41,12 +51,12 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
       from,
       to: deletions.after(from.path, from.seq),
     }));
-  const locks = lockBars(source, faults, deletions.after).map((bar) => ({
+  const locks = bars.map(({ held, znode: _, ...bar }) => ({
     ...bar,
-    legend: standingLegend(holderWords('the lock'))[bar.look],
+    legend: standingLegend(holderWords(held))[bar.look],
   }));
   return {
-    rows: [...rows, ...unseenExpiries(source), ...newSessions(source), ...doubtNotes(source, locks)],
+    rows: [...rows, ...unseenExpiries(source), ...newSessions(source), ...doubtNotes(source, bars)],
     bars: [...znodes, ...locks],
   };
 }
@@ -85,16 +95,18 @@ function newSessions({ steps, marks }: DiagramSource): DraftRow[] {
 /** No arrow begins or ends a doubt. One that follows a false belief adds nothing to the story. */
 function doubtNotes({ records }: DiagramSource, locks: readonly LockBar[]): DraftRow[] {
   const awakenings = new Set(locks.flatMap(({ look, to }) => (look === 'mistaken' && to ? to.seq : [])));
-  return locks.flatMap(({ column: who, look, from, to }) => {
+  return locks.flatMap(({ column: who, look, from, to, held }) => {
     if (look !== 'doubts' || awakenings.has(from.seq)) return [];
     const step = to && records[to.seq];
+    const doubtEndings: Record<string, string> = {
+      held: 'Reconnects in time',
+      lost: `Counts ${held.replace(/^a /, 'its ')} as lost`,
+    };
     const ending = step?.kind === 'step' && step.effects.map(({ type }) => doubtEndings[type]).find(Boolean);
     const first = noteAt({ ...from, who }, 'wait', 'Disconnected');
     return ending ? [first, noteAt(pointOf(step), 'plain', ending)] : [first];
   });
 }
-
-const doubtEndings: Readonly<Record<string, string>> = { held: 'Reconnects in time', lost: 'Counts the lock as lost' };
 
 /** @returns by a field of an effect, the participant whose machine emitted it. */
 function announcers(
@@ -112,7 +124,13 @@ function announcers(
   );
 }
 
-type LockBar = DraftBar & { look: keyof ReturnType<typeof standingLegend> };
+type LockBar = DraftBar & {
+  look: keyof ReturnType<typeof standingLegend>;
+  /** `the lock`, or `a permit`. */
+  held: string;
+  /** Of a holder. */
+  znode: string | undefined;
+};
 
 /** By a lock's effect. Null ends the bar. */
 const standings: Readonly<Record<string, LockBar['look'] | null>> = {
@@ -125,7 +143,7 @@ const standings: Readonly<Record<string, LockBar['look'] | null>> = {
 };
 
 function lockBars(
-  { steps, marks }: DiagramSource,
+  { records, steps, marks }: DiagramSource,
   { crashAfter }: FaultDraft,
   deletionAfter: (path: string, seq: number) => ZnodeRecord | undefined,
 ): LockBar[] {
@@ -134,6 +152,7 @@ function lockBars(
       .filter(({ type }) => type in standings)
       .map((effect) => ({ actor, atMs, seq, look: standings[effect.type], path: textOf(effect, 'path') })),
   );
+  const gates = gatesOfSteps(records);
   const byLock = searchBy(changes, ({ actor }) => actor);
   const requests = searchBy(
     marks('zk').filter(({ step }) => step === 'request'),
@@ -143,16 +162,26 @@ function lockBars(
     const { actor, seq, look, path } = from;
     if (!look) return [];
     const column = participantOf(actor);
+    const bar = { column, held: gateWords((gates.get(seq)?.permits ?? 1) > 1 ? 'semaphore' : 'lock').it, znode: path };
     const to = byLock.after(actor, seq);
     // The replies between a request and its place in the queue have no rows.
     const request = look === 'waits' && byLock.before(actor, seq - 1)?.look !== 'waits' && requests.before(column, seq);
-    if (request) return [{ column, look, from: request, to, snaps: ['ahead', 'back'] }];
+    if (request) return [{ ...bar, look, from: request, to, snaps: ['ahead', 'back'] }];
     const loss = path === undefined ? undefined : deletionAfter(path, 0);
-    const isAware = !loss || loss.seq > Math.min(to?.seq ?? Infinity, crashAfter(column, seq)?.seq ?? Infinity);
-    if (isAware) return [{ column, look, from, to, snaps: ['back', look === 'holds' ? 'ahead' : 'back'] }];
+    const wrong = loss && falsePartOf(column, loss, from, earliest([to, crashAfter(column, seq)]));
+    if (!wrong) return [{ ...bar, look, from, to, snaps: ['back', look === 'holds' ? 'ahead' : 'back'] }];
     return [
-      { column, look, from, to: loss },
-      { column, look: 'mistaken', from: loss.seq > seq ? loss : from, to, snaps: ['back', 'ahead'] },
+      { ...bar, look, from, to: loss },
+      { ...bar, look: 'mistaken', from: startOf(wrong), to, snaps: ['back', 'ahead'] },
     ];
   });
+}
+
+const never: RecordPlace = { atMs: Infinity, seq: Infinity };
+
+/** @param loss the deletion of the znode on which the belief rests. */
+function falsePartOf(who: string, loss: ZnodeRecord, from: RecordPlace, to = never): RecordedPeriod | undefined {
+  const own = { who, key: loss.path };
+  const grant = { ...own, ...periodBetween({ atMs: 0, seq: 0 }, loss) };
+  return falsePartsOf([{ ...own, ...periodBetween(from, to) }], [grant])[0];
 }

@@ -1,6 +1,7 @@
 /** What each participant does in a run, without times. Two runs of a design are compared by this. */
 
 import {
+  lockMethods,
   narrator,
   type DesignMark,
   type DesignPlan,
@@ -45,7 +46,7 @@ export const withoutNumbers = (text: string): string =>
 
 function isKey(mark: DesignMark): boolean {
   if (mark.is !== 'zk') return mark.is !== 'sleeps';
-  return mark.step === 'reply' ? mark.method === 'lock' : mark.step !== 'request';
+  return mark.step === 'reply' ? lockMethods.includes(mark.method) : mark.step !== 'request';
 }
 
 function describeEffect(plan: DesignPlan, effect: ParticipantEffect): string | undefined {

@@ -1,6 +1,7 @@
 /** What happens at each participant in a run, named so that the same act can be found in another run. */
 
 import {
+  lockMethods,
   narrator,
   zookeeperId,
   type DesignMark,
@@ -138,7 +139,7 @@ function zookeeperActs(records: readonly TraceRecord[]): Act[] {
       const { step, call, method, path, text } = effect.mark;
       const made = byCall.get(call);
       if (made) made.answer ??= text;
-      if (step !== 'request' || method === 'lock' || method === 'release') continue;
+      if (step !== 'request' || lockMethods.includes(method) || method === 'release') continue;
       const operation = `${method} ${path}`;
       const act = sentAct(record, {
         kind: 'request',

@@ -1,7 +1,7 @@
 /** What a search took for granted, in words. */
 
 import { faultNames, type FaultAssumption, type FaultName } from '../../../machines/program/assumptions.ts';
-import type { DesignPlan } from '../../../machines/program/design-protocol.ts';
+import { lockMethods, type DesignPlan } from '../../../machines/program/design-protocol.ts';
 import { formatFirst, formatList } from '../../../text/sentence.ts';
 import { lockCaveat } from '../lock-services.ts';
 import type { CaseSubject } from './case-subject.ts';
@@ -109,8 +109,9 @@ export function describeImplied(subjects: readonly CaseSubject[]): string {
 
 /** What our client did in these runs that the author's own library may not do. */
 export function describeStandIns(subjects: readonly CaseSubject[]): string[] {
+  const used = lockMethods.filter((method) => subjects.some(({ standIns }) => standIns.lockMethods.has(method)));
   return [
-    ...(subjects.some(({ standIns }) => standIns.hasLock) ? [lockCaveat] : []),
+    ...(used.length > 0 ? [lockCaveat(used)] : []),
     ...(subjects.some(({ standIns }) => standIns.hasNewSession) ? [newSessionCaveat] : []),
   ];
 }

@@ -1,3 +1,4 @@
+import { lockMethods } from '../../../machines/program/design-protocol.ts';
 import type { TraceRecord } from '../../../trace/record.ts';
 import { codeEffects } from '../code-effects.ts';
 
@@ -5,7 +6,8 @@ import { codeEffects } from '../code-effects.ts';
 export class StandIns {
   /** It stands for work, which may really end sooner. */
   hasSleep = false;
-  hasLock = false;
+  /** Those of `lock` and `semaphore` that the code has called. */
+  readonly lockMethods = new Set<string>();
   /** A client opened a session that no code had asked for, which it does after an expiry. */
   hasNewSession = false;
 
@@ -18,7 +20,7 @@ export class StandIns {
         if (effect.type !== 'marked') continue;
         const { mark } = effect;
         this.hasSleep ||= mark.is === 'sleeps' && mark.forMs !== null;
-        this.hasLock ||= mark.is === 'zk' && mark.method === 'lock';
+        if (mark.is === 'zk' && lockMethods.includes(mark.method)) this.lockMethods.add(mark.method);
       }
     }
     this.hasNewSession ||= unaskedSessions > 0;

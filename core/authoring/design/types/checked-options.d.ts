@@ -9,6 +9,7 @@ interface OptionTypes {
   retry: ZootropeDesign.RetryOptions;
   breaker: ZootropeDesign.BreakerOptions;
   zookeeper: ZootropeDesign.ZooKeeperOptions;
+  withLock: ZootropeDesign.WithLockOptions;
   kill: ZootropeDesign.KillOptions;
   nth: ZootropeDesign.NthOptions;
   show: ZootropeDesign.ShowOptions;

@@ -123,7 +123,10 @@ declare namespace ZootropeDesign {
     znodes?: Record<string, unknown>;
   }
 
-  /** A lock that `zk.lock` has taken. It is lost when its session expires, but the holder's code keeps running. */
+  /**
+   * A lock from `zk.lock`, or a permit from `zk.semaphore`. It is lost when its session expires, but the holder's code
+   * keeps running.
+   */
   interface Lock {
     /**
      * The fencing token. A later holder has a greater one. Tokens are transaction ids, so they don't count up by one.
@@ -140,12 +143,20 @@ declare namespace ZootropeDesign {
     release(): Promise<void>;
   }
 
-  /** The options of `zk.lock`. */
+  /** The options of `zk.lock` and `zk.semaphore`. */
   interface LockOptions {
     /** An `AbortSignal` that ends the wait, such as `AbortSignal.timeout(5000)`. Without one, the wait has no limit. */
     signal?: Value;
     /** The access control list of the znodes that the lock creates. */
     acl?: readonly object[];
+  }
+
+  /** The options of `withLock`. */
+  interface WithLockOptions {
+    /** How many may work at once. The default is 1, and more make it a semaphore. */
+    permits?: number;
+    /** How long to wait for the lock. The default is no limit. */
+    acquireWithinMs?: Time;
   }
 
   /** Text is stored as UTF-8, and a participant as its name. */
@@ -205,6 +216,8 @@ declare namespace ZootropeDesign {
     close(): Promise<void>;
     /** Waits for the lock, and returns it. The path is created if necessary. */
     lock(path: string, options?: LockOptions): Promise<Lock>;
+    /** Waits for one of the semaphore's `permits`, and returns it. The path is created if necessary. */
+    semaphore(path: string, permits: number, options?: LockOptions): Promise<Lock>;
     /** Creates a znode, and returns its path. Throws `NodeExists` if the znode exists. */
     create(path: string, data?: Data, options?: CreateOptions): Promise<string>;
     /** Writes a znode, and returns its new stat. Throws `BadVersion` if `version` is given and out of date. */
@@ -295,6 +308,7 @@ declare namespace ZootropeDesign {
      * Freezes a participant, as a long garbage collection does. It runs no code and sends no heartbeats until it wakes
      * up.
      *
+     * In a design with ZooKeeper it wakes up as Node does: its overdue timers fire before it reads any message.
      * Without a time, or with `Infinity`, it never wakes up. `label` is your words for the pause in the picture.
      */
     pause(who: Who, time?: Time, label?: string): Promise<void>;
@@ -463,6 +477,23 @@ declare function store<Members = object>(
  * @see docs/designs/zookeeper.md
  */
 declare function zookeeper(name?: string, options?: ZootropeDesign.ZooKeeperOptions): ZootropeDesign.ZooKeeper;
+
+/**
+ * Takes a lock or a permit, runs a function, releases it, and returns the function's result.
+ *
+ * Like [the real `withLock`](machines-zookeeper.md#withlock), it throws a `PolicyError` whose `error` is `'timeout'`,
+ * `'expired'` or `'lost'`. When the lock is in doubt, `signal` aborts and the call throws at once, but the lock is
+ * released only when the function has ended. A call that a `timeout` or `retry` has given up on counts as ended, as it
+ * does if your real code passes its signal on.
+ *
+ * @see docs/designs/zookeeper.md#share-permits
+ */
+declare function withLock<Result>(
+  zk: ZootropeDesign.ZooKeeper,
+  path: string,
+  work: (held: Pick<ZootropeDesign.Lock, 'signal' | 'token'>) => Result,
+  options?: ZootropeDesign.WithLockOptions,
+): Promise<Awaited<Result>>;
 
 /**
  * In a method, returns the participant that called it. Where nobody has called, as in an `at`, it returns the
