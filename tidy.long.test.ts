@@ -154,7 +154,9 @@ const table: Record<string, Row> = {
   'core/authoring/design/real': {
     may: inCore('collections trace machines kernel text scenario facts check sandbox design'),
   },
-  'core/incidents': { may: inCore('collections zk trace text facts check painters timeline/gate-bands.ts') },
+  'core/incidents': {
+    may: [...inCore('collections zk trace text facts check painters timeline/gate-bands.ts'), '@noble/hashes'],
+  },
   'core/incidents/archive': { may: [...inCore('zk incidents'), 'fflate', '@zip.js/zip.js'] },
 
   'core/authoring/language/parse': { may: inCore('text scenario'), types: ['core/machines'] },

@@ -156,6 +156,7 @@ function believed(
       ...part,
       ...(part.fromMs >= toMs && { wrong: true, says: 'still believes it' }),
       ...(isSilent && { look: 'hatched' as const }),
+      ...(part.fromMs === fromMs && account.gate.kind === 'semaphore' && { label: words.lease }),
       ...(part.fromMs === silence?.fromMs && { label: 'its log is silent' }),
     };
   });

@@ -1,4 +1,6 @@
 /** The files that the user opened, and which server each belongs to. */
+import { sha1 } from '@noble/hashes/legacy.js';
+import { groupBy } from '../collections/group-by.ts';
 import { fileHeaderBytes, isTransactionLog } from '../zk/disk/log-record.ts';
 import { isSnapshot } from '../zk/disk/snapshot.ts';
 import { serverOrigins } from './server-origins.ts';
@@ -17,6 +19,22 @@ export interface NamedFile {
 /** @returns the name of a file without its folders. */
 export function fileName(path: string): string {
   return path.replace(/^.*[/\\]/s, '');
+}
+
+/** The same file may have been opened twice, as in an archive and in its folder. @returns the first of each. */
+export function withoutCopies(files: readonly NamedFile[]): NamedFile[] {
+  const alike = groupBy(files, ({ name, head }) => `${fileName(name)}/${head.join()}`);
+  const distinct = [...alike.values()].flatMap((group) =>
+    group.length === 1 ? group : [...groupBy(group, digestOf).values()].map(([first]) => first!),
+  );
+  const kept = new Set(distinct);
+  return files.filter((file) => kept.has(file));
+}
+
+function digestOf(file: NamedFile): string {
+  const hash = sha1.create();
+  for (const piece of file.pieces()) hash.update(piece);
+  return hash.digest().join();
 }
 
 export interface DiskFile extends NamedFile {

@@ -140,6 +140,13 @@ test('logs of one name in folders side by side are those of two clients', () => 
   expect(says).toContain('a/app wrote once after the lock had passed to b/app.');
 });
 
+test('a file that is opened twice, as in an archive and in its folder, counts once', () => {
+  const once = { 'logs/ana.log': ana.join('\n'), 'logs/ben.log': ben.join('\n') };
+  expect(saysOf({ 'b.tgz/logs/ana.log': ana.join('\n'), 'b.tgz/logs/ben.log': ben.join('\n'), ...once })).toBe(
+    saysOf(once),
+  );
+});
+
 test('a folder inside the other has older files of the same client', () => {
   const says = saysOf({ 'logs/old/ana.log': ana.slice(0, 2).join('\n'), 'logs/ana.log': ana[2]! });
   expect(says).toContain(' ana wrote once');

@@ -14,7 +14,7 @@ import { namesFromData } from './names.ts';
 import { formatFirst } from '../text/sentence.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './client-trace.ts';
-import { fileName, type NamedFile, type ServerFiles, serverFilesIn } from './files.ts';
+import { fileName, type NamedFile, type ServerFiles, serverFilesIn, withoutCopies } from './files.ts';
 import { unreadTimeNotes } from './period.ts';
 import { fewNotes, formatIsoTime } from './wording.ts';
 import { type NamedIncident, explainIncidents } from './explain.ts';
@@ -42,9 +42,9 @@ export function classifyFiles(
   unread = new Set<string>(),
 ): IncidentSources {
   const servers = serverFilesIn(files);
-  const traces = servers.others.filter(isTrace);
+  const traces = withoutCopies(servers.others.filter(isTrace));
   const isLog = (file: NamedFile) => !isTrace(file) && !unusableFileKind(file) && isClientLog(file, isNamed(file.name));
-  const logs = servers.others.filter(isLog);
+  const logs = withoutCopies(servers.others.filter(isLog));
   const ignored = servers.others.filter((file) => !isTrace(file) && !isLog(file));
   for (const file of ignored.filter(isMeantAsLog)) unread.add(`${file.name} was left out: ${whyNoLog(file)}`);
   const names = nameLogs(logs.map(({ name }) => name));

@@ -16,6 +16,7 @@ import type { RecordedPeriod } from '../facts/recording/periods.ts';
 export const stranger = 'another client';
 
 const mostNames = 6;
+const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 export interface GateWords {
   /** `the lock`, `a permit` or `the lead`. */
@@ -66,7 +67,8 @@ function lengthOf(period: RecordedPeriod): string {
 }
 
 function listOf(names: readonly string[]): string {
-  return names.length > mostNames ? formatFirst(names, mostNames) : formatList(names);
+  const sorted = names.toSorted(byName);
+  return names.length > mostNames ? formatFirst(sorted, mostNames) : formatList(sorted);
 }
 
 /** @returns `w1 wrongly believed for 5.4 s that it held a permit of /llm/gate`. */
