@@ -187,7 +187,9 @@ test('a log is named with enough folders to tell it from its namesakes', () => {
 });
 
 test('many unrelated logs share one note', () => {
-  const logs = Array.from({ length: 50 }, (_, i) => textFile(`pods/p${i}/app.log`, '2026-12-17 02:00:00 INFO started'));
+  const logs = Array.from({ length: 50 }, (_, i) =>
+    textFile(`pods/p${i}/app.log`, `2026-12-17 02:00:00 INFO started p${i}`),
+  );
   const found = classifyFiles([...servers, ...logs], () => false);
   const history = readSources(found, { path: () => true });
   explainSources(found, history, { sessionHint: '' });

@@ -1,6 +1,6 @@
 /** Knows whether the work under a lock has really stopped. Aborting a signal only asks it to. */
 
-import { holdingName, type Gate } from './holding-name.ts';
+import { holdingName, type GateAddress } from './holding-name.ts';
 import { currentOwner, type WorkOwner } from './running-work.ts';
 
 /** Work that takes this long to stop probably ignores its signal, and nothing else would explain why others have to wait. */
@@ -8,14 +8,14 @@ const warnAfterMs = 30_000;
 
 /** One run of the work under a lock, with everything that it has started and then given up on. */
 export class GuardedWork implements WorkOwner {
-  readonly gate: Gate;
+  readonly gate: GateAddress;
   /** The work of the lock or bulkhead around this one. */
   readonly #outer = currentOwner!.getStore();
   readonly #running = new Set<Promise<unknown>>();
   readonly #onSettled: (() => void)[] = [];
   #isFinishing = false;
 
-  constructor(gate: Gate) {
+  constructor(gate: GateAddress) {
     this.gate = gate;
   }
 

@@ -12,7 +12,7 @@ import type { MachineRecording } from '../recorder/machine-recording.ts';
 import { recording } from '../recorder/recorder.ts';
 import type { ServerAddress } from '../wire/servers.ts';
 import { GuardedWork } from './guarded-work.ts';
-import type { Gate } from './holding-name.ts';
+import type { GateAddress } from './holding-name.ts';
 import type { Keeper, OpenSession } from './session-handover.ts';
 import { clientSession, type ClientSession } from './session.ts';
 import { socketDriver } from './socket-driver.ts';
@@ -39,7 +39,7 @@ export class SessionKeeper implements Keeper {
   }
 
   /** Call it before work starts under this lock or semaphore. */
-  guard(gate: Gate): GuardedWork {
+  guard(gate: GateAddress): GuardedWork {
     const work = new GuardedWork(gate);
     this.#running.add(work);
     work.onSettled(() => {

@@ -7,7 +7,7 @@ import { explainLogin } from '../wire/explain-login.ts';
 import { callerContext, type CallerContext } from './caller-context.ts';
 import type { RecipeConnection, SessionDriver } from './driver.ts';
 import type { GuardedWork } from './guarded-work.ts';
-import type { Gate } from './holding-name.ts';
+import type { GateAddress } from './holding-name.ts';
 import { type clientWatchers, sessionListeners, isSessionEvent } from './listeners.ts';
 import { withCreate2Fallback, requestLimit, type ReplyCallback, promised, type RequestOptions } from './requests.ts';
 import { describeRequest, withReason, ZooKeeperError } from './zookeeper-error.ts';
@@ -26,7 +26,7 @@ export function clientSession(
   driver: SessionDriver,
   input: SessionInput,
   { closeWithinMs, maxRequestBytes }: SessionLimits,
-  guardWork?: (gate: Gate) => GuardedWork,
+  guardWork?: (gate: GateAddress) => GuardedWork,
 ) {
   const { lease } = driver;
   const listeners = sessionListeners(() => lease?.isInDoubt() === true);

@@ -3,7 +3,7 @@ import type { LockInput } from '../../machines/lock/lock.ts';
 import type { Submit } from '../../machines/session/events.ts';
 import type { Acl } from '../../zk/messages.ts';
 import { inThisContext } from '../client/caller-context.ts';
-import { holdingName, type Gate } from '../client/holding-name.ts';
+import { holdingName, type GateAddress } from '../client/holding-name.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
 import { withContenderName } from '../client/named-session.ts';
 import { RecipeLink } from '../client/recipe-link.ts';
@@ -25,7 +25,7 @@ export interface LockWiring {
 /** @param onStuck is called with the lock's state when one of its requests keeps failing. */
 export function lockWiring(
   session: SessionActor,
-  { path, permits, acl }: Gate & { acl?: Acl[] | undefined },
+  { path, permits, acl }: GateAddress & { acl?: Acl[] | undefined },
   onStuck: (state: string) => void = () => {},
 ): LockWiring {
   let attached: AnyActorRef | undefined;
