@@ -99,11 +99,11 @@
     {@render failed('page')}
   {/await}
 {:else if here.address.page === 'live'}
-  {@const { lock } = here.address}
+  {@const { lock, view } = here.address}
   {#await import('./pages/live/LivePage.svelte')}
     {@render loading()}
   {:then { default: LivePage }}
-    <LivePage {here} {lock} />
+    <LivePage {here} {lock} {view} />
   {:catch}
     {@render failed('page')}
   {/await}

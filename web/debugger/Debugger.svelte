@@ -22,10 +22,12 @@
     onsteps?: () => void;
     /** For a page that adds to the timeline. */
     timeline?: Snippet<[ComponentProps<typeof CursorFigure>]>;
+    /** For a page that has more views than these, and keeps the choice itself. */
+    views?: Snippet;
     /** More controls, beside the choice of view. */
     children?: Snippet;
   }
-  const { debugging, faults, onundo, onsteps, timeline: ownTimeline, children }: Props = $props();
+  const { debugging, faults, onundo, onsteps, timeline: ownTimeline, views, children }: Props = $props();
   const { cursor, view } = $derived(debugging);
   const { stage, figure, keySteps, index } = $derived(debugging.run!);
   const titles = $derived({
@@ -111,7 +113,7 @@
     </button>
   </StagePlayer>
   <div class="choice row wrap no-print">
-    <Tabs label="Show the run as" {titles} bind:chosen={debugging.view} />
+    {#if views}{@render views()}{:else}<Tabs label="Show the run as" {titles} bind:chosen={debugging.view} />{/if}
     {@render children?.()}
     <button type="button" class="quiet" title="Keys and colours" onclick={() => help.open()}>Help</button>
   </div>

@@ -331,7 +331,7 @@ const table = {
     meanings: [
       {
         in: ['watch'],
-        says: 'Watches three replicas of an example job on a simulated ensemble, in place of `COMMAND`.',
+        says: 'Watches three example processes on a simulated ensemble, in place of `COMMAND`. They share a lock, or with `--example gate`, call a model through a semaphore.',
       },
     ],
   },

@@ -1,15 +1,16 @@
 /** `zootrope watch --example` as it is installed, driven through the requests that its page makes. */
 import { expect, onTestFinished, test } from 'vitest';
+import { failureRows } from '../../pictures/recording/load-data.ts';
+import { loadOf } from '../../pictures/recording/load.ts';
+import { narrativeOf } from '../../pictures/recording/narrative.ts';
 import type { ExampleControls } from '../../text/example-controls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { tracePath } from '../../trace/recording/watch-protocol.ts';
 import { startWatch } from '../watch/fixtures/watched.ts';
 
-const names = ['billing-1', 'billing-2', 'billing-3'];
-
-async function startExample() {
-  const { child, done, printed, address } = startWatch('--example');
+async function startExample(...name: string[]) {
+  const { child, done, printed, address } = startWatch('--example', ...name);
   onTestFinished(async () => {
     child.kill('SIGTERM');
     await done;
@@ -17,7 +18,7 @@ async function startExample() {
   const { origin } = new URL(await address());
   const trace = async (): Promise<Trace> => readTrace(await (await fetch(origin + tracePath)).text());
   const pids = async (): Promise<Record<string, number[]>> => (await trace()).header.recording!.pids;
-  await expect.poll(async () => Object.keys(await pids()).sort(), { interval: 250 }).toEqual(names);
+  await expect.poll(async () => Object.keys(await pids()), { interval: 250 }).toHaveLength(3);
   const post = (id: string, headers: Record<string, string> = { origin }): Promise<Response> =>
     fetch(`${origin}/watch/example/${id}`, { method: 'POST', headers });
   const press = async (id: string) => (await (await post(id)).json()) as ExampleControls;
@@ -47,6 +48,20 @@ test('the lock passes on from a frozen replica, and the breakers open while the 
 
   await press('break');
   await expect.poll(story, slowly).toMatch(/breaker open/);
+});
+
+test('the gate’s load has a false holder above the limit, and tells a 429 from a 503', async () => {
+  const { trace, press, freeze } = await startExample('gate');
+  const load = async () => loadOf(narrativeOf(await trace(), true));
+  const reasons = async () =>
+    failureRows((await load()).calls?.endings ?? []).map((row) => `${row.reason} ${row.detail}`);
+  const slowly = { interval: 500 };
+
+  const frozen = await freeze();
+  await press('throttle');
+  await expect.poll(async () => (await load()).gate!.mistaken, slowly).toMatchObject([{ who: frozen, row: 2 }]);
+  await press('wake');
+  await expect.poll(reasons, slowly).toEqual(expect.arrayContaining(['throttled Retry-After 2 s', 'unavailable ']));
 });
 
 test.for([

@@ -82,6 +82,7 @@ export class MachineRecording implements DeclaredMachine {
       to,
       effects: effects.map(listed),
     };
+    if (event.type === 'acquire') line.within = this.#recorder.scope().within;
     if (set) line.set = delaysOf(set, atMs);
     if (cancelled?.length) line.cancelled = cancelled;
     if (this.#check !== 'none' && this.#isCheck(event, to)) line.isCheck = true;

@@ -3,8 +3,10 @@ import type { RecordedCall, RecordedTry, TryOutcome } from '../../analysis/facts
 import { type GapPeriod, gapsFor } from '../../analysis/facts/recording/gaps.ts';
 import type { RecordedPeriod } from '../../analysis/facts/recording/periods.ts';
 import type { RecordedProcess } from '../../analysis/facts/recording/process.ts';
+import type { GateWords } from '../../analysis/check/gate-story.ts';
 import { during } from '../timeline/spans.ts';
 import { emptyLane, type Lane, type Mark, type Span } from '../timeline/timeline.ts';
+import { failureLabel, failureOf, isUnclassified } from './call-failure.ts';
 import { breakerName, breakerStatuses, gapLabels } from './wording.ts';
 
 /** Thinner rows couldn't be seen, so further calls share them. */
@@ -28,7 +30,7 @@ const marksByOutcome: Readonly<Record<TryOutcome, Omit<Mark, 'atMs'>>> = {
   refused: { look: 'tick', tone: 'waits', says: 'is refused, and never sent' },
 };
 
-export function callsLane({ name, calls, freezes, gaps }: RecordedProcess): Lane | undefined {
+export function callsLane({ name, calls, tries, freezes, gaps }: RecordedProcess, words: GateWords): Lane | undefined {
   const hidden = gapsFor(gaps, 'calls');
   if (calls.length === 0 && !hidden.some(({ of }) => of === 'calls')) return undefined;
   const busyUntil: number[] = [];
@@ -39,8 +41,8 @@ export function callsLane({ name, calls, freezes, gaps }: RecordedProcess): Lane
     busyUntil[place] = call.toSeq;
     const row = place % mostRows;
     spans.push(...spansOf(call).map((span) => ({ ...span, row })));
-    for (const { outcome, toMs } of call.tries)
-      if (outcome) marks.push({ ...marksByOutcome[outcome], atMs: toMs, row });
+    for (const made of call.tries)
+      if (made.outcome) marks.push({ ...marksByOutcome[made.outcome], atMs: made.toMs, row });
   }
   const rows = Math.min(mostRows, Math.max(1, busyUntil.length));
   const shared =
@@ -54,7 +56,23 @@ export function callsLane({ name, calls, freezes, gaps }: RecordedProcess): Lane
     ...(rows > 1 && { rowsAre: `Calls that run at the same time have a row each.${shared}` }),
     spans: [...(rows > 1 ? spans : frozen), ...hidden.map((gap) => ({ ...gapSpan(gap), rows }))],
     marks: marks.sort((a, b) => a.atMs - b.atMs),
+    notes: failureNotes(tries, words),
   };
+}
+
+/** Names the reason where it changes, since a note for each failure of an outage would leave room for none. */
+function failureNotes(tries: readonly RecordedTry[], words: GateWords): NonNullable<Lane['notes']> {
+  let before: string | undefined;
+  return tries
+    .filter(({ outcome }) => outcome)
+    .sort((a, b) => a.toSeq - b.toSeq)
+    .flatMap((made) => {
+      const failure = isUnclassified(made) ? undefined : failureOf(made, words);
+      const text = failure && failureLabel(failure);
+      const isNews = text !== before;
+      before = text;
+      return failure && isNews ? { atMs: made.toMs, text: text!, short: failure.reason } : [];
+    });
 }
 
 function spansOf(call: RecordedCall): Span[] {

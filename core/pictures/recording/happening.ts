@@ -14,6 +14,8 @@ export interface Happening extends Instant {
   weight?: 'fault' | 'risk' | 'change' | 'gap';
   /** It is routine, and only counted under this name when too much happens at once. */
   tally?: RoutineKind;
+  /** Why a call failed, which is still told when failures are only counted. */
+  reason?: string | undefined;
   cause?: Happening | undefined;
 }
 

@@ -64,7 +64,7 @@ function deedsIn(happenings: readonly Happening[], { it, takes, releases }: Gate
     ['releases', (count) => `${releases} ${times(count)}`],
     ['tries', (count) => `calls the service ${times(count)}`],
     ['ok', (count) => `gets ${counted(count, 'answers')}`],
-    ['failed', (count) => `has ${counted(count, 'failures')}`],
+    ['failed', (count) => `has ${counted(count, 'failures')}${reasonsIn(happenings)}`],
     ['refused', (count) => `refuses ${counted(count, 'calls')} itself`],
     ['cancelled', (count) => `cancels ${counted(count, 'calls')}`],
   ];
@@ -72,6 +72,16 @@ function deedsIn(happenings: readonly Happening[], { it, takes, releases }: Gate
     const { length } = happenings.filter((happening) => happening.tally === tally);
     return length > 0 ? phrase(length) : [];
   });
+}
+
+/** @returns ` (3 unavailable; 2 throttled, Retry-After 2 s)`, or nothing if no failure has a reason. */
+function reasonsIn(happenings: readonly Happening[]): string {
+  const counts = [...groupBy(happenings, ({ reason }) => reason)].flatMap(([reason, { length }]) =>
+    reason === undefined ? [] : `${formatCount(length)} ${reason}`,
+  );
+  return counts.length > 0
+    ? ` (${counts.slice(0, mostNamed).join('; ')}${counts.length > mostNamed ? '; …' : ''})`
+    : '';
 }
 
 function times(count: number): string {

@@ -97,7 +97,10 @@ const mostOutcomes = 12;
 function serviceBox({ processes }: RecordingFacts): PanelBox {
   const ended = processes
     .flatMap(({ tries }) =>
-      tries.filter(({ outcome }) => outcome === 'ok' || outcome === 'failed' || outcome === 'timedOut'),
+      tries.filter(
+        ({ outcome, isAfterCalls }) =>
+          !isAfterCalls && (outcome === 'ok' || outcome === 'failed' || outcome === 'timedOut'),
+      ),
     )
     .sort((a, b) => a.toSeq - b.toSeq);
   const latest: Track<string> = [];

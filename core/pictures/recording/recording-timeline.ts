@@ -25,7 +25,7 @@ export function recordingTimeline(narrative: Narrative): Timeline {
     ...(facts.lock && facts.isObserved ? [truthLane(facts, words)] : []),
     ...facts.processes.filter(usesZooKeeper).map((process) => beliefLane(narrative, process)),
     ...facts.processes.flatMap((process) => {
-      const [first, ...rest] = [callsLane(process) ?? [], breakerLanes(process)].flat();
+      const [first, ...rest] = [callsLane(process, words) ?? [], breakerLanes(process)].flat();
       if (usesZooKeeper(process)) return first ? [first, ...rest] : [];
       return [withLife(first ?? { ...emptyLane, id: process.name, name: process.name }, process), ...rest];
     }),
@@ -217,7 +217,7 @@ function withLife(lane: Lane, { freezes, absences }: RecordedProcess): Lane {
   return {
     ...lane,
     marks: [...lane.marks, ...(lane.rows > 1 ? [] : ends)],
-    notes,
+    notes: [...(lane.notes ?? []), ...notes],
     faults: freezes.map((freeze) => ({ ...timesOf(freeze), label: 'frozen' })),
   };
 }

@@ -7,6 +7,7 @@ import type { Step } from '../../analysis/facts/steps.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
+import { failureLabel, failureOf, isUnclassified, refuserOf } from './call-failure.ts';
 import type { Happening } from './happening.ts';
 import { breakerName, breakerStatuses, lockWordsOf, partyIds } from './wording.ts';
 
@@ -18,9 +19,9 @@ export function tellCalls(facts: RecordingFacts, process: RecordedProcess): Happ
 function tellCall(facts: RecordingFacts, process: RecordedProcess, call: RecordedCall): Happening[] {
   const told: Happening[] = [];
   for (const made of call.tries) {
-    if (!made.isTornFrom && made.outcome !== 'refused')
+    if (!made.isTornFrom && made.outcome !== 'refused' && !made.isAfterCalls)
       told.push({ ...tellStart(facts, process.name, made), cause: told.at(-1) });
-    if (made.outcome) told.push({ ...tellEnd(process.name, made, call), cause: told.at(-1) });
+    if (made.outcome) told.push({ ...tellEnd(facts, process.name, made, call), cause: told.at(-1) });
   }
   const last = call.tries.at(-1);
   if (call.outcome && call.outcome !== 'ok' && last?.outcome && last.nextMs !== undefined) {
@@ -43,11 +44,12 @@ function tellStart(facts: RecordingFacts, who: string, made: RecordedTry): Happe
   return { ...base, text: `${deed}.`, tally: 'tries' };
 }
 
-function tellEnd(who: string, made: RecordedTry, call: RecordedCall): Happening {
-  const { outcome, endedBy = 'policy', attempt = 1, nextMs } = made;
+function tellEnd(facts: RecordingFacts, who: string, made: RecordedTry, call: RecordedCall): Happening {
+  const { outcome, attempt = 1, nextMs } = made;
   const which = attempt === 1 && call.tries.length === 1 && nextMs === undefined ? 'call' : `try ${attempt}`;
-  const after = made.isTornFrom ? '' : ` after ${formatDuration(made.toMs - made.fromMs)}`;
+  const after = (made.isTornFrom ?? made.isAfterCalls) ? '' : ` after ${formatDuration(made.toMs - made.fromMs)}`;
   const base = { ...finishOf(made), who };
+  const words = lockWordsOf(facts);
   const reply = { party: partyIds.service, isReply: true };
   if (outcome === 'ok')
     return {
@@ -58,20 +60,34 @@ function tellEnd(who: string, made: RecordedTry, call: RecordedCall): Happening 
       tally: 'ok',
     };
   if (outcome === 'cancelled') {
-    const reason = made.isLockLost ? ', because it can no longer count on its lock' : '';
+    const reason = made.isLockLost
+      ? `, because it may no longer ${words.it === 'the lead' ? 'lead' : `hold ${words.it}`}`
+      : '';
     const text = `${who} cancels its ${which}${after}${reason}. The service may still carry it out.`;
     return { ...base, text, label: `cancels its ${which}`, tally: 'cancelled' };
   }
   const sequel = sequelOf(who, made, call);
   if (outcome === 'timedOut')
-    return { ...base, text: `${who}’s ${which} times out${after}.${sequel}`, label: 'times out', tally: 'failed' };
+    return {
+      ...base,
+      text: `${who}’s ${which} times out${after}.${sequel}`,
+      label: 'times out',
+      tally: 'failed',
+      reason: 'timed out',
+    };
   if (outcome === 'refused') {
-    const by = ['retry', 'breaker', 'bulkhead', 'limiter'].find((kind) => endedBy.startsWith(kind)) ?? 'policy';
+    const by = refuserOf(made);
+    if (by === 'lock') {
+      const text = `${who}’s ${which} doesn’t get ${words.it}, and never reaches the service.${sequel}`;
+      return { ...base, text, label: `doesn’t get ${words.it}`, tally: 'refused' };
+    }
     const text = `${who}’s ${by} refuses ${which === 'call' ? 'a call' : which}, which never reaches the service.${sequel}`;
     return { ...base, text, label: `${by} refuses ${which === 'call' ? 'a call' : which}`, tally: 'refused' };
   }
-  const text = `${who}’s ${which} fails${after}.${sequel}`;
-  return { ...base, text, label: 'fails', message: { ...reply, label: 'failed', isError: true }, tally: 'failed' };
+  const reason = made.error === undefined || isUnclassified(made) ? undefined : failureLabel(failureOf(made, words)!);
+  const text = `${who}’s ${which} fails${after}${reason === undefined ? '' : `: ${reason}`}.${sequel}`;
+  const message = { ...reply, label: reason ?? 'failed', isError: true };
+  return { ...base, text, label: reason ?? 'fails', ...(!made.isAfterCalls && { message }), tally: 'failed', reason };
 }
 
 function sequelOf(who: string, made: RecordedTry, call: RecordedCall): string {

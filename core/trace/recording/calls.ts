@@ -4,7 +4,7 @@ import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
 import type { CallOutcome } from './call-outcome.ts';
 import { periodOf, service, type Entry, type MachinePlace } from './entry.ts';
-import type { AbandonedLine, TryLine } from './line.ts';
+import type { AbandonedLine, Scope, TryLine } from './line.ts';
 import type { Scribe, Thread } from './machine-reader.ts';
 import { participantAt } from './roster.ts';
 
@@ -15,6 +15,8 @@ export interface CallThread extends Thread {
   tries: Map<string, Entry>;
   /** The participant whose lock it was made under, which matters if the process has sessions with several names. */
   name?: string | undefined;
+  /** The try of another stack whose function has made this call. */
+  within?: string | undefined;
   hasFailedTry: boolean;
   isCounted: boolean;
 }
@@ -64,7 +66,8 @@ export class Calls {
 
   /** Counts a call at the message that ends it, so that the count doesn't depend on what is kept. */
   count(thread: CallThread, call: string, { outcome }: CallOutcome, place: MachinePlace): void {
-    if (thread.isCounted) return;
+    // A call that is made for another's try is part of that call.
+    if (thread.isCounted || thread.within !== undefined) return;
     if (call !== rootOf(call)) return void (thread.hasFailedTry ||= outcome !== 'ok');
     thread.isCounted = true;
     const { callTally: tally, failedCalls } = this.#scribe.histories;
@@ -78,6 +81,12 @@ export class Calls {
       if (tally.failedIn.length < mostNamed && !tally.failedIn.includes(who)) tally.failedIn.push(who);
       failedCalls.add({ ...periodOf(thread.episode), id: call, place: who, call: thread.episode });
     }
+  }
+
+  /** @returns the id of a scope's try, unless that has ended, as it may have for a timer that the try had started. */
+  runningTry(within: Scope['within']): string | undefined {
+    const call = within && this.idOf(within.stack, within.call);
+    return call && this.#running.get(rootOf(call))?.tries.has(call) ? call : undefined;
   }
 
   /** Ends a call. The id of a try ends nothing. */

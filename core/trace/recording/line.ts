@@ -88,6 +88,8 @@ export interface StepLine extends Timed {
   cancelled?: string[] | undefined;
   /** After its work, `withLock` checks its znode by feigning a lost connection. This marks every step of that check. */
   isCheck?: true | undefined;
+  /** The nearest try around the code that asks for a lock. Only a lock's `acquire` has it. */
+  within?: Scope['within'];
 }
 
 /**

@@ -49,6 +49,7 @@ export class PolicyReader implements MachineReader {
     const place = this.#shared ?? (this.#place ??= this.#scribe.take({ ...this.#kind, name: thread?.name }));
     const cause = thread && (this.#calls.answer(thread, at, event) ?? thread.causes.get(keyOf(event)));
     thread?.causes.delete(keyOf(event));
+    if (event.type === 'call' && thread?.within !== undefined) event['within'] = thread.within;
     const step = { at, event, from: line.from, to, effects, set: line.set, cancelled: line.cancelled };
     const entry = this.#scribe.writeStep(thread ?? briefThread(this.#scribe.histories.calls), place, step, cause?.id);
     for (const message of [event, ...effects]) {

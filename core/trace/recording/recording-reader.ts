@@ -82,7 +82,8 @@ export class RecordingReader {
   #step(line: StepLine): void {
     const machine = this.#machines.get(line.id);
     if (!machine) return this.life.dropped(line.at, line.at);
-    machine.step(line);
+    const within = this.#calls.runningTry(line.within);
+    machine.step(within === undefined ? line : { ...line, event: { ...line.event, within } });
     // The machines stay in the order of their last use.
     this.#machines.delete(line.id);
     this.#machines.set(line.id, machine);
@@ -130,8 +131,10 @@ export class RecordingReader {
     this.#machines.delete(id);
   }
 
-  #call({ stack, call, lock }: CallLine): void {
-    this.#calls.threadOf(this.#calls.idOf(stack, call), true).name = this.#lockAt(lock)?.place?.name;
+  #call({ stack, call, lock, within }: CallLine): void {
+    const thread = this.#calls.threadOf(this.#calls.idOf(stack, call), true);
+    thread.name = this.#lockAt(lock)?.place?.name;
+    thread.within = this.#calls.runningTry(within);
   }
 
   #request({ at, port, lock, within }: RequestLine): void {

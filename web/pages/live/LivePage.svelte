@@ -1,6 +1,8 @@
-<!-- The page of `zootrope watch`: the debugger, on a recording that is still growing. -->
+<!-- The page of `zootrope watch`: the load and the debugger, on a recording that is still growing. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
+  import { formatTimeOfDay } from '../../../core/text/duration.ts';
+  import { capitalize } from '../../../core/text/sentence.ts';
   import type { Location } from '../../address/location.svelte.ts';
   import Debugger from '../../debugger/Debugger.svelte';
   import { Debugging } from '../../debugger/debugging.svelte.ts';
@@ -11,26 +13,47 @@
   import '../explore/layout.css';
   import Headline from '../trace/Headline.svelte';
   import Results from '../trace/Results.svelte';
+  import { localOffsetMs, withClockTimes, zoneName } from './clock-times.ts';
   import ExampleControls from './ExampleControls.svelte';
-  import { FollowedRun } from './followed-run.svelte.ts';
+  import { FollowedRun, type Snapshot } from './followed-run.svelte.ts';
   import LiveState from './LiveState.svelte';
+  import LoadView from './load/LoadView.svelte';
   import NothingRecorded from './NothingRecorded.svelte';
   import { liveWords } from './live-words.ts';
 
-  /** `lock`: the lock that the address names; null for the busiest. */
-  const { here, lock }: { here: Location; lock: string | null } = $props();
+  interface Props {
+    here: Location;
+    /** The lock that the address names; null for the default. */
+    lock: string | null;
+    /** The view that the address names. */
+    view: string | null;
+  }
+  const { here, lock, view: named }: Props = $props();
+
+  const views = { load: 'Load', stage: 'Stage', timeline: 'Timeline', messages: 'Messages' };
+  type View = keyof typeof views;
+  const view = $derived(Object.hasOwn(views, named ?? '') ? (named as View) : 'load');
+  /** A prop counts as changed whenever the address does, but a change of view must not end a pause. */
+  const wantedLock = $derived(lock);
 
   const live = new FollowedRun(showPresent);
   const { shown, status, isGone, isPaused, hasMore } = $derived(live);
-  const run = $derived(shown?.run);
-  const words = $derived(liveWords({ status, isGone, isPaused, hasMore, hasRun: run !== undefined }));
+  let isUtc = $state(false);
+  const ownOffsetMs = $derived(localOffsetMs(shown?.startedAtMs ?? 0));
+  const offsetMs = $derived(isUtc ? 0 : ownOffsetMs);
+  const zeroMs = $derived((shown?.startedAtMs ?? 0) + offsetMs);
+  const run = $derived(shown?.run && withClockTimes(shown.run, zeroMs));
+  const words = $derived(liveWords({ status, isGone, isPaused, hasMore, isLoaded: !!shown, hasRun: !!run }));
   const debugging = new Debugging(() => run);
   const { cursor } = debugging;
   const parts = { steps: 'Steps', results: 'Results', processes: 'Processes' };
   let part = $state<keyof typeof parts>('steps');
-  let view = $state<ReturnType<typeof Debugger>>();
+  let player = $state<ReturnType<typeof Debugger>>();
+  let tabs = $state<HTMLElement>();
   /** Sorted, so that the list doesn't change under the pointer when another lock becomes the busiest. */
   const locks = $derived([...new Set([...(shown?.locks ?? []), ...(lock === null ? [] : [lock])])].sort());
+
+  const gateName = $derived(capitalize(shown?.load?.gate?.gate.kind ?? 'lock'));
 
   onMount(() => {
     const leaving = new AbortController();
@@ -40,8 +63,13 @@
   });
 
   $effect(() => {
-    const wanted = lock;
+    const wanted = wantedLock;
     untrack(() => choose(wanted));
+  });
+
+  $effect.pre(() => {
+    if (view === 'load') untrack(() => cursor.isPlaying && cursor.pause());
+    else debugging.view = view;
   });
 
   // Whatever takes the reader away from the present holds the run still.
@@ -56,12 +84,12 @@
 
   function showPresent(): void {
     const focused = document.activeElement;
-    const isFirst = !view;
+    const isFirst = !player;
     isTouched = false;
     cursor.go(Infinity);
     // The step or the card that has the focus may be gone from the new run.
     void tick().then(() => {
-      if (document.activeElement === document.body && (isFirst || focused !== document.body)) view?.focus();
+      if (document.activeElement === document.body && (isFirst || focused !== document.body)) player?.focus();
     });
   }
 
@@ -74,6 +102,21 @@
   function choose(wanted: string | null): void {
     live.choose(wanted);
     resume();
+  }
+
+  function navigate(to: { lock: string | null; view: View }): void {
+    const query = new URLSearchParams({
+      ...(to.lock && { lock: to.lock }),
+      ...(to.view !== 'load' && { view: to.view }),
+    });
+    here.go(query.size > 0 ? `#/live?${query.toString()}` : '#/live');
+  }
+
+  /** The load and the debugger have different layouts, and so each has its own copy of the buttons. */
+  async function show(chosen: View): Promise<void> {
+    if (chosen !== view) navigate({ lock, view: chosen });
+    await tick();
+    tabs?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus({ preventScroll: true });
   }
 
   function onkeydowncapture(event: KeyboardEvent): void {
@@ -96,57 +139,103 @@
 
 <svelte:document {onkeydowncapture} />
 
-<main class="explore" class:empty={!run} data-live={words.state}>
-  <div class="heading">
-    <LiveState {words} onpause={() => live.pause()} onresume={resume} />
-    {#if status?.isExample && status.exit === undefined && !isGone}
-      {#key status.runId}<ExampleControls onpress={resume} />{/key}
-    {/if}
-    {#if run}
-      <h1><Headline parts={run.headline} /></h1>
-    {:else if status || isGone}
-      <NothingRecorded state={words.state} />
-    {/if}
-    {#if live.problem}<p class="harm" role="alert">The picture can’t be brought up to date: {live.problem}.</p>{/if}
-    {#if status?.server === 'lost' && words.state !== 'ended' && !isGone}
-      <p role="alert">ZooKeeper can’t be reached, so who holds the lock is unknown for now.</p>
-    {/if}
-    {#if shown && run}
-      {#if shown.wanted !== null && !shown.locks.includes(shown.wanted)}
-        <p role="note">No recorded process has asked for the lock {shown.wanted}.</p>
-      {:else if shown.lock !== undefined && status?.server === undefined}
-        <p role="note">This is what the processes believe. Add <code>--on HOST</code> to see what ZooKeeper says.</p>
-      {/if}
-      <div class="actions row wrap no-print">
-        {#if locks.length > 1}
-          <label class="row">
-            Lock
-            <select
-              disabled={isGone}
-              value={lock ?? ''}
-              onchange={({ currentTarget: { value } }) =>
-                here.go(value === '' ? '#/live' : `#/live?${new URLSearchParams({ lock: value }).toString()}`)}
-            >
-              <option value="">{shown.wanted === null ? `${shown.lock} (default)` : 'The default'}</option>
-              {#each locks as path (path)}<option value={path}>{path}</option>{/each}
-            </select>
-          </label>
-        {:else if shown.lock !== undefined}
-          <p>Lock <b>{shown.lock}</b></p>
-        {/if}
-        <button
-          type="button"
-          class="quiet link"
-          onclick={() => download('recording.ndjson', shown.file, 'application/x-ndjson')}
+{#snippet choice()}
+  <div bind:this={tabs}><Tabs label="Show the run as" titles={views} bind:chosen={() => view, show} /></div>
+{/snippet}
+
+{#snippet actions(shown: Snapshot)}
+  <div class="actions row wrap no-print">
+    {#if locks.length > 1}
+      <label class="row">
+        {gateName}
+        <select
+          disabled={isGone}
+          value={lock ?? ''}
+          onchange={({ currentTarget: { value } }) => navigate({ lock: value, view })}
         >
-          Save the recording
-        </button>
-      </div>
+          <option value="">{shown.wanted === null ? `${shown.lock} (default)` : 'The default'}</option>
+          {#each locks as path (path)}<option value={path}>{path}</option>{/each}
+        </select>
+      </label>
+    {:else if shown.lock !== undefined}
+      <p>{gateName} <b>{shown.lock}</b></p>
     {/if}
+    {#if ownOffsetMs !== 0}
+      <button type="button" class="quiet link" onclick={() => (isUtc = !isUtc)}>
+        {isUtc ? 'Use local time' : 'Use UTC'}
+      </button>
+    {/if}
+    <button
+      type="button"
+      class="quiet link"
+      onclick={() => download('recording.ndjson', shown.file, 'application/x-ndjson')}
+    >
+      Save the recording
+    </button>
   </div>
-  {#if run}
+{/snippet}
+
+<main class="explore" class:empty={!run} class:wide={run && view === 'load'} data-live={words.state}>
+  <div class="heading">
+    <div class="controls">
+      <LiveState {words} onpause={() => live.pause()} onresume={resume} />
+      {#if status?.isExample && status.exit === undefined && !isGone}
+        {#key status.runId}<ExampleControls {status} onpress={resume} />{/key}
+      {/if}
+    </div>
+    <div class="words">
+      {#if run}
+        <h1><Headline parts={run.headline} /></h1>
+        {#if view === 'load' && shown?.load}
+          {@const { text, period } = shown.load.story}
+          <p class="story">
+            {#if period}
+              <button
+                type="button"
+                class="quiet link"
+                title="Show that moment"
+                onclick={() => cursor.seek(period.fromMs)}
+              >
+                {period.toMs === Infinity ? 'Since' : 'From'}
+                {formatTimeOfDay(zeroMs + period.fromMs, 1)}{period.toMs === Infinity
+                  ? ''
+                  : ` to ${formatTimeOfDay(zeroMs + period.toMs, 1)}`}.
+              </button>
+            {/if}
+            {text}
+          </p>
+        {/if}
+      {:else if words.state !== 'connecting'}
+        <NothingRecorded state={words.state} />
+      {/if}
+      {#if live.problem}<p class="harm" role="alert">The picture can’t be brought up to date: {live.problem}.</p>{/if}
+      {#if status?.server === 'lost' && words.state !== 'ended' && !isGone}
+        <p role="alert">ZooKeeper can’t be reached, so who holds the lock is unknown for now.</p>
+      {/if}
+      {#if shown && run}
+        {#if shown.wanted !== null && !shown.locks.includes(shown.wanted)}
+          <p role="note">No recorded process has asked for the lock {shown.wanted}.</p>
+        {:else if shown.lock !== undefined && status?.server === undefined}
+          <p role="note">This is what the processes believe. Add <code>--on HOST</code> to see what ZooKeeper says.</p>
+        {/if}
+        {#if view !== 'load'}{@render actions(shown)}{/if}
+      {/if}
+    </div>
+  </div>
+  {#if shown?.load && view === 'load'}
+    <div class="choice row wrap">{@render choice()}{@render actions(shown)}</div>
+    <section aria-label="Load" data-now-ms={cursor.atMs}>
+      <LoadView
+        load={shown.load}
+        {debugging}
+        zone={zoneName(offsetMs)}
+        isLive={words.state === 'live' || words.state === 'paused'}
+        onend={resume}
+      />
+    </section>
+  {:else if run}
     <section class="run" aria-label="Figure" data-now-ms={cursor.atMs}>
-      <Debugger bind:this={view} {debugging} onsteps={() => (part = 'steps')} />
+      <Debugger bind:this={player} {debugging} views={choice} onsteps={() => (part = 'steps')} />
     </section>
     <div class="side stack">
       <Tabs label="Details" titles={parts} bind:chosen={part} />
@@ -179,12 +268,35 @@
     max-width: 720px;
     padding-top: 10vh;
   }
-  .heading {
+  main.wide {
+    display: block;
+  }
+  .heading,
+  .controls,
+  .words {
+    align-content: start;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 8px;
-    padding: 4px 0 8px;
     overflow-wrap: anywhere;
+  }
+  .heading {
+    padding: 4px 0 8px;
+  }
+  .choice {
+    justify-content: space-between;
+    gap: 0 24px;
+    margin-bottom: 8px;
+    border-bottom: 1px solid var(--hair);
+  }
+  .story {
+    min-height: 2lh;
+  }
+  .story button {
+    min-height: 0;
+    text-decoration: underline var(--line);
+    text-underline-offset: 3px;
+    font-variant-numeric: tabular-nums;
   }
   /* The headline changes with the run, and what stands beneath it mustn't jump. */
   h1 {
@@ -193,6 +305,19 @@
     font-weight: 620;
     line-height: 1.15;
     text-wrap: wrap;
+  }
+  @media (min-width: 901px) {
+    .wide .heading {
+      grid-template-columns: minmax(0, 1fr) 380px;
+      column-gap: 40px;
+    }
+    .wide .words {
+      order: -1;
+    }
+    .wide h1 {
+      min-height: 0;
+      font-size: clamp(20px, 1.85vw, 30px);
+    }
   }
   /* A sentence that grew and shrank would resize the stage at every redraw. The list of steps has all of it. */
   [data-live='live'] :global(.sentence p) {

@@ -4,6 +4,8 @@ export interface LiveState {
   status: WatchStatus | undefined;
   isGone: boolean;
   isPaused: boolean;
+  /** Whether a trace has been read, even an empty one. */
+  isLoaded: boolean;
   hasRun: boolean;
   hasMore: boolean;
 }
@@ -15,11 +17,12 @@ export interface LiveWords {
 }
 
 /** Says whether the page shows the present, and if not, why. Screen readers announce it, so it never has a time or a count. */
-export function liveWords({ status, isGone, isPaused, hasRun, hasMore }: LiveState): LiveWords {
+export function liveWords({ status, isGone, isPaused, isLoaded, hasRun, hasMore }: LiveState): LiveWords {
   if (!status)
     return isGone
       ? { state: 'absent', title: 'Not connected', detail: 'zootrope watch isn’t running at this address.' }
       : { state: 'connecting', title: 'Connecting …', detail: '' };
+  if (!isLoaded && !isGone) return { state: 'connecting', title: 'Loading the recording …', detail: '' };
   if (hasMore && (isGone || status.exit !== undefined)) {
     const what = status.exit === undefined ? 'zootrope watch has stopped' : 'The program has ended';
     return { state: 'paused', title: 'Paused', detail: `${what}. End shows the rest of the run.` };

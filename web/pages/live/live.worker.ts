@@ -1,4 +1,7 @@
-import { debuggedRecording } from '../../../core/embedding/fence/recorded-run.ts';
+import { debuggedNarrative } from '../../../core/embedding/fence/recorded-run.ts';
+import type { Load } from '../../../core/pictures/recording/load-data.ts';
+import { loadOf } from '../../../core/pictures/recording/load.ts';
+import { narrativeOf } from '../../../core/pictures/recording/narrative.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import { readHeader } from '../../../core/trace/ndjson.ts';
 import { onJob } from '../../worker.ts';
@@ -13,6 +16,9 @@ export interface LiveJob {
 export interface LiveReading {
   /** Undefined while no process has recorded anything. */
   run: ShownRun | undefined;
+  load: Load | undefined;
+  /** The recording's time 0, in milliseconds since 1970. */
+  startedAtMs: number;
   /** The paths of the locks that were seen. */
   locks: readonly string[];
   /** The one that the run is about. */
@@ -29,10 +35,17 @@ function parseTrace(text: string): Trace {
 
 onJob<LiveJob, LiveReading>(async ({ file, isLive }): Promise<LiveReading> => {
   const trace = parseTrace(await file.text());
-  const { cast = {}, recording } = trace.header;
-  const run = Object.keys(cast).length > 0 ? debuggedRecording(trace, { isLive }) : undefined;
+  const { cast = {}, recording, startedAt } = trace.header;
+  const narrative = Object.keys(cast).length > 0 ? narrativeOf(trace, isLive) : undefined;
   const processes = Object.entries(recording?.pids ?? {})
     .map(([name, pids]) => ({ name, pid: pids.at(-1) }))
     .sort((a, b) => a.name.localeCompare(b.name));
-  return { run, locks: recording?.locks.map(({ path }) => path) ?? [], lock: recording?.lock, processes };
+  return {
+    run: narrative && debuggedNarrative(narrative),
+    load: narrative && loadOf(narrative),
+    startedAtMs: Date.parse(startedAt!),
+    locks: recording?.locks.map(({ path }) => path) ?? [],
+    lock: recording?.lock,
+    processes,
+  };
 });

@@ -1,5 +1,5 @@
 /** The calls that a recorded process makes through its policies, and the tries that they lead to. */
-import { numberOf, textOf } from '../../../trace/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../../trace/fields.ts';
 import type { RecordOf, Typed } from '../../../trace/record.ts';
 import { outcomeIn } from '../../../trace/recording/call-outcome.ts';
 import type { Step } from '../steps.ts';
@@ -32,10 +32,16 @@ export interface RecordedTry extends Attempted {
   endedBy?: string | undefined;
   /** It was cancelled because the lock around it was lost or in doubt. */
   isLockLost?: boolean | undefined;
+  /** How long the failure asked its caller to wait, as with `Retry-After`. */
+  retryAfterMs?: number | undefined;
+  /** It takes no time, and stands for what ended a try apart from the calls that the try had made. */
+  isAfterCalls?: true;
 }
 
 export interface RecordedCall extends Attempted {
   tries: RecordedTry[];
+  /** The try of another stack whose function has made this call. */
+  within?: string | undefined;
 }
 
 /** A call on its way down through the policies. */
@@ -80,7 +86,7 @@ export function callsOf({ steps, sends, policies, breaks }: CallRecords, end: Re
   function begin(call: string, message: Typed, step: Step): void {
     const parent = nodes.get(call.replace(/\.\d+$/, ''));
     const period = { ...periodBetween(step, end), call };
-    const root = parent?.root ?? { ...period, tries: [] };
+    const root = parent?.root ?? { ...period, tries: [], within: textOf(message, 'within') };
     if (parent) parent.isSplit = true;
     else calls.push(root);
     const limit = numberOf(policies.get(step.actor)?.input, 'totalCalls');
@@ -97,7 +103,9 @@ export function callsOf({ steps, sends, policies, breaks }: CallRecords, end: Re
       const node = nodes.get(call ?? '');
       if (call !== undefined && message.type === 'call' && !node) begin(call, message, step);
       const outcome = node && running.has(node) ? outcomeIn(message, step.event) : undefined;
-      if (outcome) finish(node!, step, { ...outcome, endedBy: policies.get(step.actor)?.machine });
+      if (!outcome) continue;
+      const retryAfterMs = numberOf(fieldOf(message, 'outcome'), 'retryAfterMs');
+      finish(node!, step, { ...outcome, retryAfterMs, endedBy: policies.get(step.actor)?.machine });
     }
     const [last, nextMs] = [latest.get(step.actor), timerOf(step, 'backoff')];
     if (last && nextMs !== undefined) last.nextMs = nextMs;

@@ -7,6 +7,7 @@ import { callsOf, type RecordedCall, type RecordedTry } from './calls.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import { type GapPeriod, gapsFor } from './gaps.ts';
 import { type RecordedMachine, type StatePeriod, statePeriodsOf } from './machines.ts';
+import { foldNested } from './nested-calls.ts';
 import { covers, outside, type RecordedPeriod, type RecordPlace, startOf } from './periods.ts';
 
 export type LockBelief = 'asking' | 'waiting' | 'holding' | 'doubting' | 'releasing' | 'leaving' | 'lost' | 'failed';
@@ -77,7 +78,8 @@ export function processOf(
   const machines = whole.map((own) => ({ ...own, periods: outside(own.periods, gapsFor(gaps, partOf(own.machine))) }));
   const policies = new Map(cast.flatMap((own) => (partOf(own.machine) === 'calls' ? [[own.address, own]] : [])));
   const policySteps = steps.filter(({ actor }) => policies.has(actor));
-  const allCalls = callsOf({ steps: policySteps, sends, policies, breaks }, end);
+  const locks = whole.filter(({ machine }) => machine === 'lock');
+  const allCalls = foldNested(callsOf({ steps: policySteps, sends, policies, breaks }, end), locks);
   const hiding = gaps
     .flatMap((gap) => (gap.why === 'trimmed' ? outside([gap], failures) : gap))
     .sort((a, b) => a.fromSeq - b.fromSeq);
