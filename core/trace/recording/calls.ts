@@ -4,7 +4,7 @@ import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
 import type { CallOutcome } from './call-outcome.ts';
 import { periodOf, service, type Entry, type MachinePlace } from './entry.ts';
-import type { AbandonedLine, Scope, TryLine } from './line.ts';
+import type { AbandonedLine, CallLine, Scope, TryLine } from './line.ts';
 import type { Scribe, Thread } from './machine-reader.ts';
 import { participantAt } from './roster.ts';
 
@@ -66,11 +66,15 @@ export class Calls {
 
   /** Counts a call at the message that ends it, so that the count doesn't depend on what is kept. */
   count(thread: CallThread, call: string, { outcome }: CallOutcome, place: MachinePlace): void {
-    // A call that is made for another's try is part of that call.
-    if (thread.isCounted || thread.within !== undefined) return;
+    if (thread.isCounted) return;
     if (call !== rootOf(call)) return void (thread.hasFailedTry ||= outcome !== 'ok');
     thread.isCounted = true;
     const { callTally: tally, failedCalls } = this.#scribe.histories;
+    if (thread.within !== undefined) {
+      // It is part of the call whose try has made it, unless it goes on without that try.
+      if (this.#isRunning(thread.within) || outcome === 'cancelled' || outcome === 'timedOut') return;
+      tally.begun++;
+    }
     if (outcome === 'cancelled') tally.cancelled++;
     else if (outcome === 'ok') {
       tally.succeeded++;
@@ -86,7 +90,18 @@ export class Calls {
   /** @returns the id of a scope's try, unless that has ended, as it may have for a timer that the try had started. */
   runningTry(within: Scope['within']): string | undefined {
     const call = within && this.idOf(within.stack, within.call);
-    return call && this.#running.get(rootOf(call))?.tries.has(call) ? call : undefined;
+    return call && this.#isRunning(call) ? call : undefined;
+  }
+
+  #isRunning(attempt: string): boolean {
+    return this.#running.get(rootOf(attempt))?.tries.has(attempt) === true;
+  }
+
+  called({ stack, call, within }: CallLine): CallThread {
+    const thread = this.threadOf(this.idOf(stack, call), true);
+    thread.within = this.runningTry(within);
+    if (thread.within !== undefined) this.#scribe.histories.callTally.begun--;
+    return thread;
   }
 
   /** Ends a call. The id of a try ends nothing. */

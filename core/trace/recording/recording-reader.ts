@@ -131,10 +131,8 @@ export class RecordingReader {
     this.#machines.delete(id);
   }
 
-  #call({ stack, call, lock, within }: CallLine): void {
-    const thread = this.#calls.threadOf(this.#calls.idOf(stack, call), true);
-    thread.name = this.#lockAt(lock)?.place?.name;
-    thread.within = this.#calls.runningTry(within);
+  #call(line: CallLine): void {
+    this.#calls.called(line).name = this.#lockAt(line.lock)?.place?.name;
   }
 
   #request({ at, port, lock, within }: RequestLine): void {
