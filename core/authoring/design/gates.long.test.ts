@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { designOf } from './fixtures/design-of.ts';
 import { searchOf } from './fixtures/search-of.ts';
-import { diagramOf, transcriptOf } from './fixtures/transcript.ts';
+import { barsOf, diagramOf, transcriptOf } from './fixtures/transcript.ts';
 import { logsOf } from './logs-of.ts';
 
 const cast = `const [a, b, c] = ['A', 'B', 'C'].map((name) => participant(name));
@@ -56,6 +56,17 @@ describe('after a freeze', () => {
     );
   });
 
+  test('a client whose session has expired is connecting again', async () => {
+    const code = `at(0, a, async () => {
+      await zk.exists('/');
+      zk.on('expired', () => console.log(zk.state));
+      await fault.partition(a, zk, '20s');
+      await sleep('9s');
+      console.log(zk.state);
+    });`;
+    expect(await logsIn(code)).toEqual(['expired', 'connecting']);
+  });
+
   test('a released permit stays released', async () => {
     const code = "await sleep('1s'); await zk.exists('/').catch(() => permit.release()); console.log(permit.state);";
     expect(await frozen(code)).toEqual(['released']);
@@ -92,6 +103,18 @@ describe('a semaphore', () => {
     expect(transcriptOf(diagram).slice(0, 2)).toEqual([
       'A->ZooKeeper: semaphore /gate (2 permits)',
       'ZooKeeper-->A: permit granted',
+    ]);
+  });
+
+  test('shows a holder as such during its backoff, and as doubtful from the moment that it wakes up', async () => {
+    const diagram = await diagramOf(`${cast}at(0, a, async () => {
+      await zk.semaphore('/gate', 2);
+      await retry({ wait: '1s' }, (n) => { if (n === 1) throw 'busy'; return api.get(1); });
+    });
+    at('500ms', () => fault.pause(a, '7s'));`);
+    expect(barsOf(diagram).filter((bar) => /^(holds|waits|doubts)/.test(bar))).toEqual([
+      expect.stringMatching(/^holds: permit granted … No heartbeats/),
+      expect.stringMatching(/^doubts: Wakes up/),
     ]);
   });
 

@@ -31,7 +31,7 @@ const properties = ['on', 'state', 'sessionId'];
 
 const declared = perProcess(() => ({ znodes: [] as [path: string, data: unknown][], line: 0 }));
 
-const beliefs = perProcess(() => ({ isInDoubt: false, locks: new Set<HeldLock>() }));
+const beliefs = perProcess(() => ({ isInDoubt: false, hasJustExpired: false, locks: new Set<HeldLock>() }));
 
 /**
  * The real client doubts its session and its locks before any code can look at them: it checks the clock when it is read, and
@@ -39,6 +39,7 @@ const beliefs = perProcess(() => ({ isInDoubt: false, locks: new Set<HeldLock>()
  */
 export function checkSession({ type, error, isOverdue }: ProgramEvent): void {
   const own = beliefs();
+  own.hasJustExpired = type === 'expired' || (own.hasJustExpired && type === 'stepped');
   own.isInDoubt = isOverdue === true || type === 'suspended' || (type === 'replied' && error === 'ConnectionLoss');
   if (!own.isInDoubt) return;
   // Reading a lock's signal aborts it if that is due.
@@ -101,6 +102,8 @@ function memberOf(key: string): unknown {
       `A design’s ZooKeeper has no "${key}"; ${suggestOrList(key, [...methods, ...properties], 'it has')}`,
     );
   const { zk } = session().client;
+  // The session machine doesn't announce that it has begun to open the next session.
+  if (key === 'state') return zk.state === 'expired' && !beliefs().hasJustExpired ? 'connecting' : zk.state;
   if (key !== 'on') return Reflect.get(zk, key);
   return (type: 'expired', listener: AuthorFunction) => zk.on(type, (event) => startTask(() => listener(event)));
 }

@@ -66,9 +66,21 @@ export function runLayout(source: DiagramSource, isCounterexample: boolean): Seq
     : hasFailed(source)
       ? all
       : cropAsShown(all, periods, source);
-  return layOut(fold(withBackoffs(shown, ordered), foldStyle), periods, {
+  const layout = layOut(fold(withBackoffs(shown, ordered), foldStyle), periods, {
     hidesTimes: source.plan.show.times === false,
   });
+  return { ...layout, periods: withVisibleHoldings(layout.periods) };
+}
+
+/** The bar of a backoff under a lock would cover the holder's, and look like a wait for that lock. */
+function withVisibleHoldings(periods: SequenceLayout['periods']): SequenceLayout['periods'] {
+  const holdings = periods.filter(({ look }) => look === 'holds');
+  return periods.filter(
+    ({ look, legend, column, from }) =>
+      look !== 'waits' ||
+      legend !== undefined ||
+      !holdings.some((held) => held.column === column && held.from <= from && from < held.to),
+  );
 }
 
 /** A row that no code causes, such as an expiry, gets the line that last concerned its column. The narrator borrows a column. */

@@ -142,27 +142,58 @@ const standings: Readonly<Record<string, LockBar['look'] | null>> = {
   failed: null,
 };
 
-function lockBars(
-  { records, steps, marks }: DiagramSource,
-  { crashAfter }: FaultDraft,
-  deletionAfter: (path: string, seq: number) => ZnodeRecord | undefined,
-): LockBar[] {
+interface LockChange extends RecordPlace {
+  actor: string;
+  look: LockBar['look'] | null | undefined;
+  path: string | undefined;
+  permits: number | undefined;
+}
+
+/** A holder that wakes up from a long freeze doubts from its first turn on, which comes before its machine's step. */
+function lockChanges({ records, steps }: DiagramSource): LockChange[] {
+  const gates = gatesOfSteps(records);
   const changes = steps('lock').flatMap(({ actor, atMs, seq, effects, event }) =>
     [...(event.type === 'release' ? [{ type: 'released' }] : []), ...effects]
       .filter(({ type }) => type in standings)
-      .map((effect) => ({ actor, atMs, seq, look: standings[effect.type], path: textOf(effect, 'path') })),
+      .map((effect) => ({
+        actor,
+        atMs,
+        seq,
+        look: standings[effect.type],
+        path: textOf(effect, 'path'),
+        permits: gates.get(seq)?.permits,
+      })),
   );
-  const gates = gatesOfSteps(records);
+  const byLock = searchBy(changes, ({ actor }) => actor);
+  const awakenings = searchBy(
+    steps('code').filter(({ event }) => event['isOverdue'] === true),
+    ({ actor }) => participantOf(actor),
+  );
+  return changes.flatMap((change): LockChange[] => {
+    const before = byLock.before(change.actor, change.seq - 1);
+    const woke = before?.look === 'holds' && awakenings.after(participantOf(change.actor), before.seq);
+    if (!woke || woke.seq > change.seq) return [change];
+    const doubt = { ...change, look: 'doubts' as const, atMs: woke.atMs, seq: woke.seq };
+    return change.look === 'doubts' ? [doubt] : [doubt, change];
+  });
+}
+
+function lockBars(
+  source: DiagramSource,
+  { crashAfter }: FaultDraft,
+  deletionAfter: (path: string, seq: number) => ZnodeRecord | undefined,
+): LockBar[] {
+  const changes = lockChanges(source);
   const byLock = searchBy(changes, ({ actor }) => actor);
   const requests = searchBy(
-    marks('zk').filter(({ step }) => step === 'request'),
+    source.marks('zk').filter(({ step }) => step === 'request'),
     ({ who }) => who,
   );
   return changes.flatMap((from): LockBar[] => {
-    const { actor, seq, look, path } = from;
+    const { actor, seq, look, path, permits } = from;
     if (!look) return [];
     const column = participantOf(actor);
-    const bar = { column, held: gateWords((gates.get(seq)?.permits ?? 1) > 1 ? 'semaphore' : 'lock').it, znode: path };
+    const bar = { column, held: gateWords((permits ?? 1) > 1 ? 'semaphore' : 'lock').it, znode: path };
     const to = byLock.after(actor, seq);
     // The replies between a request and its place in the queue have no rows.
     const request = look === 'waits' && byLock.before(actor, seq - 1)?.look !== 'waits' && requests.before(column, seq);
