@@ -19,3 +19,18 @@ test.each(widths)('at %i px, a label keeps clear of its lane’s name', (width) 
   );
   expect(label!.x - name!.x - textWidth('Ana', name!.size, true)).toBeGreaterThan(7);
 });
+
+test('a band that lasts to the end has a length only in a recording', () => {
+  const bands = figure!.bands.map((band) => ({
+    ...band,
+    fromMs: figure!.endMs - 9000,
+    toMs: figure!.endMs,
+    isAtLeast: true,
+  }));
+  const textOf = (isRecorded: boolean): string =>
+    shapesOf({ ...figure!, bands, isRecorded }, { width: 900, height: 400 })
+      .flatMap((shape) => (shape.is === 'text' ? shape.text : []))
+      .join(' ');
+  expect(textOf(true)).toContain('for at least 9 s');
+  expect(textOf(false)).not.toContain('at least');
+});

@@ -37,8 +37,9 @@ interface BandLabel {
 }
 
 /** A band is the point of its timeline, so one of each kind is named even where that takes crossing lines. */
-export function nameBands(sheet: Sheet, { bands, endMs }: Timeline): void {
-  const labels = bands.flatMap((band) => labelOf(sheet, band, endMs) ?? []);
+export function nameBands(sheet: Sheet, timeline: Timeline): void {
+  const { bands } = timeline;
+  const labels = bands.flatMap((band) => labelOf(sheet, band, timeline) ?? []);
   const named = labels.filter((label) => {
     const written = writeInClear(sheet, label, bands);
     if (written && sheet.room.explains) pointAt(sheet, written, label);
@@ -72,12 +73,13 @@ function pointAt(sheet: Sheet, text: Box, { box, isHarm, band }: BandLabel): voi
 /** The first few milliseconds of a band would be taken for its whole length. */
 const leastTimedWidth = 10;
 
-function labelOf(sheet: Sheet, band: Band, endMs: number): BandLabel | undefined {
+function labelOf(sheet: Sheet, band: Band, { endMs, isRecorded }: Timeline): BandLabel | undefined {
   const box = bandBox(sheet, band);
   if (!box) return undefined;
   const isHarm = band.harmsFromMs !== undefined && band.harmsFromMs <= sheet.nowMs;
   const isJustBegun = sheet.room.explains && sheet.nowMs < Math.min(band.toMs, endMs) && box.width < leastTimedWidth;
-  const isOpen = band.toMs === endMs || isJustBegun;
+  // The end of a recording is a fact about the run, so a band that reaches it has lasted at least that long.
+  const isOpen = (band.toMs === endMs && !(isRecorded && band.isAtLeast)) || isJustBegun;
   const length = formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
   const duration = isOpen ? undefined : `${band.isAtLeast ? 'at least ' : ''}${length}`;
   const endings = duration ? [` for ${duration}`] : isHarm && sheet.nowMs >= endMs ? [' from here on', ''] : [''];

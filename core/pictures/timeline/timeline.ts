@@ -155,7 +155,7 @@ export interface Band {
   tone?: Tone;
   /** When it starts to do harm; absent if it never does. */
   harmsFromMs?: number;
-  /** Its length is added, `both think they hold it for 9 s`, unless it lasts to the timeline's end. */
+  /** Its length is added, `both think they hold it for 9 s`, unless it lasts to the end of a simulated run. */
   label: string;
   /** It may have lasted longer than is drawn. */
   isAtLeast?: boolean;
