@@ -60,16 +60,26 @@ test.each([
 test.each([-30_000, 0, 30_000])(
   'a trace whose clock is %i ms ahead is timed by the creation of its znode',
   (aheadMs) => {
-    const znode = { ...lost.ephemeral, path: '/x/lock-1', fromMs: 10_000 };
+    const znode = { ...lost.ephemeral, path: '/x/lock-1', fromMs: 10_000, heldFromMs: 10_000 };
     const trace = {
       name: 'ana',
-      openEnded: new Set(),
+      openEnded: new Map(),
       sureUntilMs: new Map([['lock-1', 23_000 + aheadMs]]),
       ephemerals: [{ ...znode, fromMs: 10_000 + aheadMs }],
     };
     expect(aftermathFromTrace(trace, { ...lost, ephemeral: znode })!.believesUntilMs).toBe(23_000);
   },
 );
+
+test.each([
+  ['that read the answer to its request late has no clock that is ahead', { askedMs: 9990, fromMs: 13_000 }, 23_000],
+  ['that never learned of its turn believed nothing', { heldFromMs: undefined }, 20_000],
+])('a client %s', (_claim, traced, believesUntilMs) => {
+  const znode = { ...lost.ephemeral, path: '/x/lock-1', fromMs: 10_000, heldFromMs: 14_000 };
+  const sureUntilMs = new Map([['lock-1', 23_000]]);
+  const trace = { name: 'ana', openEnded: new Map(), sureUntilMs, ephemerals: [{ ...znode, ...traced }] };
+  expect(aftermathFromTrace(trace, { ...lost, ephemeral: znode })).toMatchObject({ believesUntilMs });
+});
 
 test('writes after it has the lock again are harmless', () => {
   expect(aftermath('cwwwwwwwwwwwwww', 22_500)).toMatchObject({ writes: 2, untilS: 22 });

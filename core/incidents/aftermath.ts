@@ -47,8 +47,8 @@ export interface CertaintyLog {
   name: string;
   /** By znode name, until when the client was certain that it held the lock. */
   sureUntilMs: ReadonlyMap<string, number>;
-  /** The names for which the trace only ends, or has a gap, at that time. */
-  openEnded: ReadonlySet<string>;
+  /** The names for which that time is only the last sign of the belief: the trace ends or has a gap, or the process died. */
+  openEnded: ReadonlyMap<string, 'unrecorded' | 'died'>;
   /** Its own znodes, as far as it knew of them. */
   ephemerals: readonly Ephemeral[];
 }
@@ -59,12 +59,15 @@ export function aftermathFromTrace(
 ): Aftermath | undefined {
   const untilMs = sureUntilMs.get(baseName(ephemeral.path));
   if (untilMs === undefined) return undefined;
-  // The client and the servers both timed the creation of the znode.
-  const offMs =
-    (ephemerals.find(({ path }) => baseName(path) === baseName(ephemeral.path))?.fromMs ?? NaN) - ephemeral.fromMs;
+  // The servers created the znode between the client's request and the answer, which a frozen client reads late.
+  const own = ephemerals.find(({ path }) => baseName(path) === baseName(ephemeral.path));
+  const { fromMs: answeredMs = NaN, askedMs = answeredMs } = own ?? {};
+  const offMs = Math.min(answeredMs, Math.max(askedMs, ephemeral.fromMs)) - ephemeral.fromMs;
   const aheadMs = Number.isFinite(offMs) && Math.abs(offMs) >= nearMs ? offMs : 0;
-  const believesUntilMs = Math.max(toMs, untilMs - aheadMs);
-  const isOpenEnded = openEnded.has(baseName(ephemeral.path));
+  const believesUntilMs = own && own.heldFromMs === undefined ? toMs : Math.max(toMs, untilMs - aheadMs);
+  const why = openEnded.get(baseName(ephemeral.path));
+  // A death is dated by the last sign of life, which is soon enough to clear a process that died before its loss.
+  const isOpenEnded = why === 'unrecorded' || (why === 'died' && believesUntilMs > toMs);
   return { name, session: ephemeral.session, believesUntilMs, ...(isOpenEnded && { isOpenEnded }) };
 }
 

@@ -46,6 +46,12 @@ export interface Ephemeral {
   end: End | undefined;
   /** Set if `toMs` is only when its owner, or another client, found out. The znode may have been gone long before that. */
   endKnownBy?: 'owner' | 'others' | undefined;
+  /** Set if only its owner's belief shows how long it was held. */
+  provenUntilMs?: number | undefined;
+  /** Whether its owner's trace shows that it learned of its turn; absent without a trace. */
+  hasBelieved?: boolean | undefined;
+  /** When its owner's trace has the request that created it. */
+  askedMs?: number | undefined;
   /** The transaction that deleted it; if that is in a gap, the last one before the gap. */
   endZxid?: number | undefined;
   /** Which session deleted it, if that was not its own. */

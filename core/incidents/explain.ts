@@ -1,6 +1,7 @@
 /** Combines the servers' record with the clients' logs, and gives each incident its headline. */
 import { type GateAccount, worstOf } from '../analysis/facts/gate/account.ts';
 import { groupBy } from '../collections/group-by.ts';
+import { baseName } from '../zk/paths.ts';
 import type { ClientLog } from './client-log/client-log.ts';
 import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss, worstLoss } from './incident.ts';
 import {
@@ -11,6 +12,7 @@ import {
   type CertaintyLog,
   type HistoryLimits,
 } from './aftermath.ts';
+import type { EphemeralQueue } from './ephemeral.ts';
 import { falseBeliefAfter, incidentAccount } from './gate-evidence.ts';
 import { type NameOf, clientNamer } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
@@ -56,7 +58,7 @@ export function explainIncidents(
       names.set(session, client.log.name);
       logs.set(session, client);
     }
-  const all = incidentsIn(history.queues);
+  const all = incidentsIn(withBeliefs(history.queues, evidence));
   const holds = holdingsByClient(all, logs);
   const found = all.flatMap((whole) => {
     const compared = comparedLosses(whole, { logs, holds, sinceMs, history });
@@ -66,7 +68,12 @@ export function explainIncidents(
     return recent ? [{ incident: { ...recent, ...worst }, aftermath, harm, whole, compared }] : [];
   });
   const ephemerals = found.flatMap(({ incident }) => incident.queue.ephemerals);
-  const nameOf = clientNamer(ephemerals, names);
+  const apart = clientNamer(ephemerals, names);
+  // The sessions in a trace are those of one process, even where they overlap.
+  const nameOf: NameOf = (session) => {
+    const { log } = logs.get(session) ?? {};
+    return log && 'sureUntilMs' in log ? log.name : apart(session);
+  };
   const { outages, shownMs, isMoment } = history;
   const period = periodOf(history, sinceMs);
   const isPartial = period.isPartial === true || period.untilMs !== undefined || isMoment;
@@ -78,6 +85,26 @@ export function explainIncidents(
   });
   // Those in which a client’s log proves harm come first.
   return explained.sort((a, b) => b.harm - a.harm);
+}
+
+/** The servers know when a client's turn came, but only its trace shows whether it found out. */
+function withBeliefs(
+  queues: readonly EphemeralQueue[],
+  evidence: readonly ClientEvidence[],
+): readonly EphemeralQueue[] {
+  const traced = evidence.flatMap(({ log }) => ('sureUntilMs' in log ? log.ephemerals : []));
+  const settled = traced.filter(({ heldFromMs, end }) => heldFromMs !== undefined || end !== undefined);
+  const believed = new Map(
+    settled.map((own) => [`${own.session} ${baseName(own.path)}`, own.heldFromMs !== undefined]),
+  );
+  if (believed.size === 0) return queues;
+  return queues.map((queue) => ({
+    ...queue,
+    ephemerals: queue.ephemerals.map((own) => {
+      const hasBelieved = believed.get(`${own.session} ${baseName(own.path)}`);
+      return hasBelieved === undefined ? own : { ...own, hasBelieved };
+    }),
+  }));
 }
 
 /** Drops what ended before `sinceMs`, except from the list of losses. */

@@ -33,11 +33,13 @@ export function incidentAccount(
   };
   // An entry in a list excludes nobody.
   const beliefs = (incident.purpose === 'list' ? [] : losses).map(({ lost, aftermath }) => ({
-    ...claimOf(lost, aftermath.believesUntilMs),
+    ...claimOf(lost, Math.min(aftermath.believesUntilMs, lost.ephemeral.provenUntilMs ?? Infinity)),
     ...(mayLastLonger(aftermath) && { isTornTo: true as const }),
   }));
-  const grants = (beliefs.length === 0 ? [] : incident.holdings).map((holding) => ({
-    ...claimOf(holding, holding.toMs),
+  // A client that never learned of its turn held nothing.
+  const held = beliefs.length === 0 ? [] : incident.holdings.filter(({ ephemeral }) => ephemeral.hasBelieved !== false);
+  const grants = held.map((holding) => ({
+    ...claimOf(holding, Math.min(holding.toMs, holding.ephemeral.provenUntilMs ?? Infinity)),
     isEndUndated: holding.ephemeral.endKnownBy !== undefined,
   }));
   return accountOf({ gate: gateOf(incident), grants, beliefs, hasAllGrants: incident.queue.isWhole });

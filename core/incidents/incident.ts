@@ -104,7 +104,8 @@ export const tickMs = 2000;
  * it never knew that its turn had come.
  */
 function wasAbsent({ ephemeral, fromMs, toMs }: EphemeralHolding, before: EphemeralHolding | undefined): boolean {
-  const { end, fromMs: cameMs, timeoutMs } = ephemeral;
+  const { end, fromMs: cameMs, timeoutMs, hasBelieved } = ephemeral;
+  if (end === 'expired' && hasBelieved !== undefined) return !hasBelieved;
   if (end !== 'expired' || fromMs <= cameMs) return false;
   if (timeoutMs !== undefined) return toMs - fromMs < timeoutMs;
   return before?.ephemeral.end === 'expired' && before.toMs === fromMs && toMs - fromMs < tickMs;

@@ -64,9 +64,13 @@ function absentHolder({ path, holdings }: Incident, idle: EphemeralHolding, opti
   const { nameOf } = options;
   const next = holdings.find(({ fromMs }) => fromMs >= idle.toMs);
   const passed = next ? `, and ${nameOf(next.ephemeral.session)} got it` : '';
+  const why =
+    idle.ephemeral.hasBelieved === false
+      ? 'never learned of its turn'
+      : 'ZooKeeper had not heard from it since before its turn';
   const text =
     `Nobody had ${path} for ${formatLongDuration(idle.toMs - idle.fromMs)}: ${nameOf(idle.ephemeral.session)} was next in line, but ` +
-    `ZooKeeper had not heard from it since before its turn. At ${wallClockTime(idle.toMs, options)} its session expired${passed}.`;
+    `${why}. At ${wallClockTime(idle.toMs, options)} its session expired${passed}.`;
   return { text, topic: 'absent-holder' };
 }
 

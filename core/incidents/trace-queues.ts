@@ -10,7 +10,7 @@ import { queuePosition } from './znode-paths.ts';
 
 export interface ClientTrace extends CertaintyLog {
   sureUntilMs: Map<string, number>;
-  openEnded: Set<string>;
+  openEnded: Map<string, 'unrecorded' | 'died'>;
   sessions: Set<string>;
   ephemerals: Ephemeral[];
   /** The znodes of clients without a trace, which an observer saw. */
@@ -77,12 +77,15 @@ export function queuesOfTraces(traces: readonly ClientTrace[], isWanted: (path: 
     .filter(({ path }) => isWanted(path));
   const missedAt = traces.some(({ hasGaps }) => hasGaps) ? [0] : [];
   // Without an observer, clients that keep no trace may have been there, too.
-  const isWhole = missedAt.length === 0 && traces.every(({ isObserved }) => isObserved);
+  const isObserved = traces.every((trace) => trace.isObserved);
+  const isWhole = missedAt.length === 0 && isObserved;
   return [...groupBy(wanted, parentOf)].map(([path, all]): EphemeralQueue => {
     const replacedMs = replacementTimes(all, confirmed);
     const ephemerals = all.map((own) => {
       const endMs = Math.min(goneMs.get(own.path) ?? Infinity, replacedMs.get(own) ?? Infinity);
-      return confirmed.has(own) ? own : withEnd(own, endMs, sureUntilMs.get(baseName(own.path)));
+      if (confirmed.has(own)) return own;
+      const doubtedMs = sureUntilMs.get(baseName(own.path));
+      return { ...withEnd(own, endMs, doubtedMs), provenUntilMs: isObserved ? undefined : doubtedMs };
     });
     ephemerals.sort((a, b) => a.fromMs - b.fromMs);
     return { path, ephemerals, count: ephemerals.length, isWhole, missedAt, recordsHolders: true };

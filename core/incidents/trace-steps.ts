@@ -19,6 +19,8 @@ export class ClientTraceReader {
   readonly #sessionIds = new Map<string, string>();
   /** By a lock's address: when it began to release, and whether it was certain of its turn then. */
   readonly #releases = new Map<string, { atMs: number; wasSure: boolean }>();
+  /** By a lock's address, when it last asked for its znode. */
+  readonly #askedMs = new Map<string, number>();
   #startedAtMs = 0;
   #nowMs = 0;
   #session = '';
@@ -29,7 +31,7 @@ export class ClientTraceReader {
       name,
       sessions: new Set(),
       sureUntilMs: new Map(),
-      openEnded: new Set(),
+      openEnded: new Map(),
       ephemerals: [],
       unrecorded: [],
       confirmed: new Set(),
@@ -47,18 +49,17 @@ export class ClientTraceReader {
   }
 
   die(atMs: number): void {
-    this.#nowMs = atMs;
-    for (const own of this.#byActor.values()) this.#doubt(own);
+    this.loseTrack(atMs, 'died');
     this.begin(this.#startedAtMs);
   }
 
   /** The records end or have a gap here, so any belief may have lasted longer. */
-  loseTrack(atMs: number): void {
+  loseTrack(atMs: number, why: 'unrecorded' | 'died' = 'unrecorded'): void {
     const { sureUntilMs, openEnded } = this.trace;
     for (const name of [...this.#byActor.values()].map(({ path }) => baseName(path))) {
       if (sureUntilMs.has(name)) continue;
       sureUntilMs.set(name, atMs);
-      openEnded.add(name);
+      openEnded.set(name, why);
     }
   }
 
@@ -80,7 +81,7 @@ export class ClientTraceReader {
       gone.set(event['path'] as string, this.#nowMs);
     if (isEntered(event)) {
       const { path, stat } = event['body'] as { path: string; stat: { czxid: number } };
-      this.#add(actor, path, stat.czxid);
+      this.#add(actor, path, stat.czxid).askedMs = this.#askedMs.get(actor);
     }
     for (const effect of effects) this.#onEffect(effect, record);
     // A client that closes its session knows that its locks go with it.
@@ -101,13 +102,15 @@ export class ClientTraceReader {
     }
     if (effect.type === 'held')
       this.#hold(own ?? this.#add(actor, effect['path'] as string, effect['token'] as number));
+    if (effect.type === 'submit' && /\benter$/.test(effect['id'] as string)) this.#askedMs.set(actor, this.#nowMs);
     if (effect.type === 'doubted') this.#doubt(own);
     if (effect.type === 'lost') this.#end(actor, endBy(event) ?? 'removed');
     if (isRegistering(effect)) this.#entries.set(actor, (effect['request'] as { path: string }).path);
     if (effect.type !== 'released' && effect.type !== 'failed') return;
     // `withLock` closes its own session as it releases, without waiting for the answer.
     const isGivenBack = event.type === 'closed' && this.#releases.get(actor)?.wasSure === true;
-    if (own && effect.type === 'released' && (isGivenBack || event['error'] === null)) this.trace.confirmed.add(own);
+    const isConfirmed = isGivenBack || (event.type === 'replied' && !event['error']);
+    if (own && effect.type === 'released' && isConfirmed) this.trace.confirmed.add(own);
     this.#end(actor, isGivenBack ? 'released' : (endBy(event) ?? 'released'));
   }
 

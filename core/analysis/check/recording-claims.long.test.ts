@@ -238,5 +238,5 @@ test('the judge waits for a process whose lines are still on their way', () => {
     merger.add(process.recording, { ...held, at: heldMs, to: 'held', effects: [{ type: 'held', path: turn.znode }] });
     merger.add(process.recording, { ...held, at: heldMs + 100, from: 'held', to: 'idle', effects: [] });
   });
-  expect(wordsOf(works.scene.trace({}, scale, judgeLock))).toMatch(/^eve and ana claimed \/busy at the same time/);
+  expect(wordsOf(works.scene.trace({}, scale, judgeLock))).toMatch(/^ana and eve claimed \/busy at the same time/);
 });

@@ -1,6 +1,6 @@
 /** What a recording shows of its lock, as evidence for `../gate/account.ts`. */
 import { groupBy } from '../../../collections/group-by.ts';
-import { textOf } from '../../../trace/fields.ts';
+import { numberOf, textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { RecordOf } from '../../../trace/record.ts';
 import { type Gate, type GateBelief, type GateEvidence, type GateGrant, replacementsIn } from '../gate/account.ts';
@@ -125,7 +125,10 @@ function observedGrants(
   });
 }
 
-/** Without an observer, a grant lasts as long as its owner's belief, unless the other processes show that it ended sooner. */
+/**
+ * Without an observer, a grant lasts until the release that the server confirmed, or else as long as its owner's belief, unless the
+ * other processes show that it ended sooner.
+ */
 function reportedGrants(
   { processes, steps }: LockRecords,
   beliefs: readonly GateBelief[],
@@ -136,14 +139,26 @@ function reportedGrants(
     ({ event }) => textOf(event, 'path'),
   );
   const releases = processes.flatMap((process) => process.beliefs.filter(({ state }) => state === 'releasing'));
-  const releasedAt = new Set(releases.map(({ fromSeq }) => fromSeq));
-  const grants = beliefs.flatMap((belief): GateGrant[] => {
-    if (belief.key === undefined) return [];
-    const gone = deletions.get(belief.key)?.find(({ seq }) => covers(belief, seq));
-    const period = periodBetween(startOf(belief), gone ?? finishOf(belief));
-    return [{ ...belief, ...period, isEndUndated: gone !== undefined || !releasedAt.has(belief.toSeq) }];
+  const releaseOf = new Map(releases.toReversed().map((release) => [release.znode, release]));
+  const answers = new Map(
+    steps.flatMap(({ seq, event, effects }) => (effects.some(({ type }) => type === 'released') ? [[seq, event]] : [])),
+  );
+  const grants = [...groupBy(beliefs, ({ key }) => key)].flatMap(([key, own]): GateGrant[] => {
+    if (key === undefined) return [];
+    const [first, last, release] = [own[0]!, own.at(-1)!, releaseOf.get(key)];
+    const answer = release && answers.get(release.toSeq);
+    // `withLock` closes its own session as it releases, without waiting for the answer.
+    const isGivenBack = answer?.type === 'closed' && release!.fromSeq === last.toSeq;
+    const isConfirmed = isGivenBack || (answer?.type === 'replied' && !answer['error']);
+    const whole = periodBetween(startOf(first), isConfirmed ? startOf(release!) : finishOf(last));
+    const gone = deletions.get(key)?.find(({ seq }) => covers(whole, seq));
+    const period = gone ? periodBetween(startOf(first), gone) : whole;
+    return [{ ...first, ...period, isEndUndated: gone !== undefined || !isConfirmed }];
   });
-  for (const [grant, next] of replacementsIn(grants, permits, ({ key }) => sequenceOf(key!)))
+  // Sequence numbers begin again when the server has swept the empty gate away, but tokens don't.
+  const held = steps.flatMap(({ effects }) => effects.filter(({ type }) => type === 'held'));
+  const tokens = new Map(held.map((effect) => [textOf(effect, 'path'), numberOf(effect, 'token')]));
+  for (const [grant, next] of replacementsIn(grants, permits, ({ key }) => tokens.get(key) ?? sequenceOf(key!)))
     Object.assign(grant, { toMs: next.fromMs, toSeq: next.fromSeq, isEndUndated: true });
   return grants;
 }
