@@ -9,6 +9,7 @@ function lateNews(ana: Partial<Life>): Truth {
     lives: [{ ...life, freezes: [{ fromMs: 200, toMs: 1001 }], log: [], recordedSendsMs: [], ...ana }],
     znodes: [{ path: '/jobs/a/lock-0000000000', session: '0x1', created: [100, 101], deleted: [1000, 1400] }],
     sessions: [{ id: '0x1', name: 'ana', expiredMs: 1000 }],
+    closed: [2000, 2000],
   };
 }
 

@@ -4,7 +4,7 @@
  *
  * A seed fixes the processes and the faults, but not the timing. So a run that disagrees is kept in test-results/watch-oracle.
  */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -14,8 +14,10 @@ import { findPosix } from '../servers/find-system-feature.ts';
 import { needs } from '../suite/needs.ts';
 import { isSampled, sampleOf } from '../suite/sampled.ts';
 import { judge, type Judgement } from './judge.ts';
+import { keep } from './keep.ts';
 import { planOf } from './plan.ts';
 import { play, type Played, type Shot } from './play.ts';
+import { witnessedServer } from './witnessed-server.ts';
 
 /** Ten seeds in a row begin with every kind of fault, and one of them has a trimmed history. */
 const rows = Array.from({ length: 20 }, (_, row) => Array.from({ length: 10 }, (_, at) => 10 * row + at));
@@ -33,22 +35,14 @@ async function runOf(seed: number): Promise<Run> {
   // On a disk the recorder writes asynchronously, as it does wherever the system has no folder in memory.
   const folder = seed % 5 === 3 ? mkdtempSync(join(tmpdir(), 'zootrope-')) : temporaryFolder();
   try {
-    const { truth, shots } = await play(planOf(seed), folder);
+    const played = await play(planOf(seed), { server: await witnessedServer(), recordings: folder });
+    const { truth, shots } = played;
     const judged = shots.map((shot) => ({ ...shot, ...judge(readTrace(shot.ndjson), truth, shot.path, shot.isLive) }));
-    if (judged.some(({ disagreements }) => disagreements.length > 0)) keep(seed, folder, { truth, shots });
-    return { seed, truth, shots, judged };
+    if (judged.some(({ disagreements }) => disagreements.length > 0)) keep(`watch-oracle/${seed}`, folder, played);
+    return { ...played, seed, judged };
   } finally {
     rmSync(folder, { recursive: true });
   }
-}
-
-function keep(seed: number, recordings: string, { truth, shots }: Played): void {
-  const folder = `test-results/watch-oracle/${seed}`;
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  cpSync(recordings, `${folder}/recordings`, { recursive: true });
-  writeFileSync(`${folder}/truth.json`, JSON.stringify(truth));
-  for (const [at, { ndjson }] of shots.entries()) writeFileSync(`${folder}/${at}.ndjson`, ndjson);
 }
 
 const swapNames = (text: string) => text.replace(/"(ana|bo)\b/g, (_, name) => (name === 'ana' ? '"bo' : '"ana'));

@@ -17,7 +17,7 @@ setInterval(() => write({ type: 'beat', sinceMs: (beatMs = nowMs()) }), 50).unre
 
 /** Notes something that happens in this turn of the event loop, which is after the last beat and before the next `turn` line. */
 export function note(type, fields) {
-  write({ type, ...fields, sinceMs: beatMs });
+  write({ type, ...fields, sinceMs: beatMs, notedMs: nowMs() });
   turn ??= setImmediate(() => {
     turn = undefined;
     write({ type: 'turn', sinceMs: nowMs() });

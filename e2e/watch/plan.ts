@@ -21,21 +21,33 @@ export const tryTimeoutMs = 300;
 export interface Replica {
   name: string;
   /** A key of `styles` in replica.js. */
-  style: (typeof lockStyles)[number] | 'wrappers';
+  style: (typeof lockStyles)[number] | 'wrappers' | 'leader';
 }
 
 export interface Strike {
-  /** A `freeze` outlasts the session, and a `stutter` doesn't. During an `outage`, the service fails every call. */
-  kind: (typeof kinds)[number];
+  /**
+   * A `freeze` outlasts the session, and a `stutter` doesn't. A `fatalFreeze` ends with a kill, and an `endlessFreeze` outlasts the
+   * recording. During an `outage`, the service fails every call.
+   */
+  kind: (typeof kinds)[number] | 'fatalFreeze' | 'endlessFreeze';
   /** The process whose call the service has just received, or another one. */
   target: 'caller' | 'other';
   forMs: number;
+  /** It waits for a moment between two turns of the event loop, when the process's log lacks nothing. */
+  isBetweenTurns?: true;
   /** The time until the next fault, which may begin while this one lasts. */
   thenMs: number;
 }
 
 export interface Plan {
   seed: number;
+  /** The gate that every replica with a lock uses. */
+  path: string;
+  permits: number;
+  /** Whether the server is observed, as with `watch --on`. */
+  isObserved: boolean;
+  /** Whether a process posts a receipt after each try, without checking that it still has its permit. */
+  isCareless: boolean;
   replicas: Replica[];
   strikes: Strike[];
   /** Between two rounds of a process. */
@@ -52,10 +64,16 @@ export function jobsOf({ style }: Replica): string[] {
   return style === 'twoLocks' ? ['/jobs/a', '/jobs/b'] : ['/jobs/a'];
 }
 
-export function planOf(seed: number): Plan {
+function choicesOf(seed: number) {
   const [draw, answer] = [streams(seed)('plan'), streams(seed)('service')];
   const oneOf = <Item>(items: readonly Item[]): Item => items[Math.floor(draw() * items.length)]!;
   const between = (leastMs: number, mostMs: number): number => Math.round(leastMs + draw() * (mostMs - leastMs));
+  return { draw, answer, oneOf, between };
+}
+
+/** A run of plain locks, retries and breakers under every kind of fault. */
+export function planOf(seed: number): Plan {
+  const { draw, answer, oneOf, between } = choicesOf(seed);
   // Any few seeds in a row have every style, and begin with different faults.
   const replicas: Replica[] = [
     { name: 'ana', style: lockStyles[seed % lockStyles.length]! },
@@ -72,5 +90,39 @@ export function planOf(seed: number): Plan {
     const status = answer() < (isHurried ? 0.1 : 0.35) ? 503 : 200;
     return { status, afterMs: isHurried ? 0 : answer() < 0.1 ? 1.5 * tryTimeoutMs : 30 + answer() * 90 };
   };
-  return { seed, replicas, strikes, pauseMs: isHurried ? 1 : 80, leastCalls: isHurried ? 200 : 0, nextAnswer };
+  const pace = { pauseMs: isHurried ? 1 : 80, leastCalls: isHurried ? 200 : 0, nextAnswer };
+  return { seed, path: '/jobs/a', permits: 1, isObserved: true, isCareless: false, replicas, strikes, ...pace };
+}
+
+/** The faults of a run at a gate. Their number shares no factor with 3 or 4, so each row meets every size, with and without an observer. */
+const gateFaults: readonly (readonly Strike['kind'][])[] = [
+  ['partition', 'freeze'],
+  ['freeze'],
+  ['freeze', 'freeze'],
+  ['fatalFreeze'],
+  ['kill', 'freeze'],
+  ['cut', 'endlessFreeze'],
+  ['partition', 'kill'],
+  ['freeze', 'partition'],
+  ['freeze', 'fatalFreeze'],
+  ['freeze', 'kill'],
+  ['endlessFreeze', 'freeze'],
+];
+
+/** A run at a gate with 1 to 3 permits, which stays full when the processes that are struck have left. */
+export function gatePlanOf(seed: number): Plan {
+  const { answer, oneOf, between } = choicesOf(seed);
+  const permits = 1 + (seed % 3);
+  const faults = gateFaults[seed % gateFaults.length]!;
+  const isElection = permits === 1 && seed % 5 === 0;
+  const replicas = ['ana', 'bo', 'cy', 'dee', 'eli']
+    .slice(0, permits + faults.filter((kind) => kind !== 'cut').length)
+    .map((name): Replica => ({ name, style: isElection ? 'leader' : oneOf(['withLock', 'lockOn', 'client']) }));
+  const strikes = faults.map((kind): Strike => {
+    const forMs = kind === 'partition' ? between(600, 1600) : between(1400, 3000);
+    return { kind, target: 'caller', isBetweenTurns: true, forMs, thenMs: between(0, 600) };
+  });
+  const nextAnswer = () => ({ status: answer() < 0.15 ? 503 : 200, afterMs: 120 + answer() * 120 });
+  const gate = { path: `/gates/${seed}`, permits, isObserved: seed % 4 !== 0, isCareless: true };
+  return { seed, ...gate, replicas, strikes, pauseMs: 80, leastCalls: 0, nextAnswer };
 }

@@ -1,20 +1,21 @@
-/** Plays a plan with real processes on the embedded ensemble, and records them as `zootrope watch --on` does. */
+/** Plays a plan with real processes, and records them as `zootrope watch --on` does. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { followRecordings } from '../../core/node/recording/recordings.ts';
+import { judgeLock } from '../../core/analysis/check/lock-findings.ts';
+import { followRecordings, type Recordings } from '../../core/node/recording/recordings.ts';
 import { observeServer } from '../../core/node/watch/observe-server.ts';
 import { writeTrace } from '../../core/trace/ndjson.ts';
 import { beatMs, type Line } from '../../core/trace/recording/line.ts';
 import type { Observation } from '../../core/trace/recording/observation.ts';
 import { type Plan, type Replica, sessionTimeoutMs, type Strike, tryTimeoutMs } from './plan.ts';
-import { type Life, type LogEntry, nowMs, type Truth } from './truth.ts';
-import { type WitnessedServer, witnessedServer } from './witnessed-server.ts';
+import { type Bracket, type Life, type LogEntry, nowMs, type Truth } from './truth.ts';
+import type { WitnessedServer } from './witnessed-server.ts';
 
 /** A trace as `watch` would serve or save it. */
 export interface Shot {
@@ -27,36 +28,53 @@ export interface Shot {
 export interface Played {
   truth: Truth;
   shots: Shot[];
+  /** The file of `watch --out`. */
+  saved: string;
+}
+
+export interface Venue {
+  /** It is stopped when the run ends. */
+  server: WitnessedServer;
+  /** The folder for `ZOOTROPE_RECORD`. */
+  recordings: string;
+  /** The URL of the service that takes the receipts, if it isn't the one that is called. */
+  receipts?: string | undefined;
+  /** Is called before the processes start. */
+  onStart?: ((followed: Recordings) => Promise<void>) | undefined;
 }
 
 type Running = Omit<Life, 'log' | 'recordedUntilMs' | 'isPrompt'> & { child: ChildProcess; exited: Promise<unknown> };
 
-/** @param recordings the folder for `ZOOTROPE_RECORD`. */
-export async function play(plan: Plan, recordings: string): Promise<Played> {
+export async function play(plan: Plan, { server, recordings, receipts, onStart }: Venue): Promise<Played> {
   const logs = mkdtempSync(join(tmpdir(), 'zootrope-logs-'));
-  const [server, service] = [await witnessedServer(), await startService(plan)];
-  const followed = followRecordings(recordings);
+  const service = await startService(plan, server);
+  const followed = followRecordings(recordings, judgeLock);
   const observe = (line: Observation): void => {
     server.heard(line);
     followed.observe(line);
   };
   // On a starved machine, its first session can time out.
-  const observer = await observeServer(server.connectString, observe).catch(() =>
-    observeServer(server.connectString, observe),
-  );
+  const startObserver = () => observeServer(server.directConnectString, observe);
+  const observer = plan.isObserved ? await startObserver().catch(startObserver) : undefined;
   const all: Running[] = [];
   const shots: Shot[] = [];
-  const paths = plan.replicas.some(({ style }) => style === 'twoLocks') ? ['/jobs/a', '/jobs/b'] : ['/jobs/a'];
+  const paths = plan.replicas.some(({ style }) => style === 'twoLocks') ? [plan.path, '/jobs/b'] : [plan.path];
   const shoot = (path: string, isLive: boolean) =>
     shots.push({ path, isLive, ndjson: writeTrace(followed.trace({ path })) });
 
   function start(replica: Replica): void {
-    const times = [sessionTimeoutMs, tryTimeoutMs, plan.pauseMs].map(String);
-    const args = [replica.style, replica.name, server.connectString, service.url, ...times];
-    const child = spawn(process.execPath, ['--no-warnings', join(import.meta.dirname, 'replica.js'), ...args], {
-      env: { ...process.env, ZOOTROPE_RECORD: recordings, LOGS: logs },
-      stdio: ['pipe', 'inherit', 'inherit'],
-    });
+    const { path: gate, permits, pauseMs, isCareless } = plan;
+    const urls = { service: service.url, receipts: isCareless ? (receipts ?? service.url) : undefined };
+    const { connectString } = server;
+    const settings = { ...replica, gate, permits, connectString, ...urls, sessionTimeoutMs, tryTimeoutMs, pauseMs };
+    const child = spawn(
+      process.execPath,
+      ['--no-warnings', join(import.meta.dirname, 'replica.js'), JSON.stringify(settings)],
+      {
+        env: { ...process.env, ZOOTROPE_RECORD: recordings, LOGS: logs },
+        stdio: ['pipe', 'inherit', 'inherit'],
+      },
+    );
     all.push({
       name: replica.name,
       style: replica.style,
@@ -68,12 +86,14 @@ export async function play(plan: Plan, recordings: string): Promise<Played> {
   }
 
   try {
+    await onStart?.(followed);
     plan.replicas.forEach(start);
     await service.nextCall(() => all.every(({ pid }) => service.callers.has(pid)), 20_000);
     const lasting: Promise<void>[] = [];
     const struck = new Set<Running>();
     for (const strike of plan.strikes) {
-      const isFit = (life: Running) => !life.killed && !struck.has(life) && life.style !== 'wrappers';
+      const isFit = (life: Running) =>
+        !life.killed && !isFrozen(life) && !struck.has(life) && life.style !== 'wrappers';
       if (!all.some(isFit)) await Promise.all(lasting);
       if (!all.some(isFit)) break;
       const pid = await service.nextCall((caller) => all.some((life) => life.pid === caller && isFit(life)), 3000);
@@ -87,23 +107,33 @@ export async function play(plan: Plan, recordings: string): Promise<Played> {
     }
     await Promise.all(lasting);
     if (plan.leastCalls > 0) await service.nextCall(() => service.callCount() >= plan.leastCalls, 10_000);
-    for (const { child } of all) child.stdin!.end();
-    await Promise.all(all.map(({ exited }) => exited));
-    const crashed = all.find(({ child, killed }) => !killed && child.exitCode !== 0);
+    const awake = all.filter((life) => !isFrozen(life));
+    for (const { child } of awake) child.stdin!.end();
+    await Promise.all(awake.map(({ exited }) => exited));
+    const crashed = awake.find(({ child, killed }) => !killed && child.exitCode !== 0);
     if (crashed) throw new Error(`seed ${plan.seed}: ${crashed.name} has exited with ${crashed.child.exitCode}`);
     await server.untilVacant();
-    await observer.close();
+    await observer?.close();
+    const closingMs = nowMs();
+    followed.close();
+    const closed: Bracket = [closingMs, nowMs()];
     for (const path of paths) shoot(path, false);
     const lives = all.map((life) => lifeOf(life, logs, recordings));
-    return { truth: { lives, ...server.records() }, shots };
+    const saved = writeTrace(followed.trace({ everyLock: true }));
+    return { truth: { lives, ...server.records(), closed }, shots, saved };
   } finally {
     for (const { child } of all) child.kill('SIGKILL');
     followed.close();
-    await observer.close();
+    await observer?.close();
     await Promise.all([server.stop(), service.close()]);
     rmSync(logs, { recursive: true });
   }
 }
+
+const isFrozen = ({ freezes, killed }: Running): boolean => !killed && freezes.at(-1)?.toMs === Infinity;
+
+/** In this time, the recording's reader looks at every process at least once. */
+const lookMs = 210;
 
 interface Surroundings {
   server: WitnessedServer;
@@ -113,27 +143,28 @@ interface Surroundings {
 
 /** Resolves when the fault is over. */
 async function inflict(
-  { kind, forMs }: Strike,
+  { kind, forMs, isBetweenTurns }: Strike,
   life: Running,
   { server, service, start }: Surroundings,
 ): Promise<void> {
+  if (isBetweenTurns) while (isBusy(life.pid)) await sleep(1);
   const session = server.liveSessionOf(life.name);
   if (kind === 'freeze' || kind === 'stutter') {
-    life.child.kill('SIGSTOP');
-    const fromMs = nowMs();
-    await sleep(forMs);
-    life.freezes.push({ fromMs, toMs: nowMs() });
+    const freeze = await freezeFor(forMs, life);
+    freeze.toMs = nowMs();
     life.child.kill('SIGCONT');
+  } else if (kind === 'endlessFreeze') await freezeFor(forMs, life);
+  else if (kind === 'fatalFreeze') {
+    await freezeFor(forMs - lookMs, life);
+    const aliveMs = nowMs();
+    await sleep(lookMs);
+    await kill(life, aliveMs);
   } else if (kind === 'kill' || kind === 'restart') {
-    const sentMs = nowMs();
-    life.killed = [sentMs, Infinity];
-    life.child.kill('SIGKILL');
-    await life.exited;
-    life.killed = [sentMs, nowMs()];
+    await kill(life, nowMs());
     if (kind === 'restart') start(life);
   } else if (kind === 'outage') await service.failFor(forMs);
   else if (session === undefined) return;
-  else if (kind === 'expire') server.expire(session);
+  else if (kind === 'expire') server.expire!(session);
   else if (kind === 'lostReply') server.network.loseReply(session);
   else if (kind === 'cut') server.network.disconnect(session);
   else {
@@ -143,12 +174,40 @@ async function inflict(
   }
 }
 
-/** A service that is sometimes slow and often fails. A caller puts its process id in the URL. */
-async function startService({ nextAnswer }: Plan) {
+/** Limitation: only Linux tells. Source: proc_pid_wchan(5). */
+function isBusy(pid: number): boolean {
+  const [stat, wchan] = ['stat', 'wchan'].map((name) => {
+    return existsSync(`/proc/${pid}/${name}`) ? readFileSync(`/proc/${pid}/${name}`, 'utf8') : '';
+  });
+  return /\) [RD] /.test(stat!) || wchan!.includes('futex');
+}
+
+/** Leaves the process frozen. */
+async function freezeFor(forMs: number, { child, freezes }: Running): Promise<Life['freezes'][number]> {
+  child.kill('SIGSTOP');
+  const freeze = { fromMs: nowMs(), toMs: Infinity };
+  freezes.push(freeze);
+  await sleep(forMs);
+  return freeze;
+}
+
+async function kill(life: Running, aliveMs: number): Promise<void> {
+  life.killed = [aliveMs, Infinity];
+  life.child.kill('SIGKILL');
+  await life.exited;
+  life.killed = [aliveMs, nowMs()];
+}
+
+/** A service that is sometimes slow and often fails. A caller puts its process id in the URL. Receipts go to the ensemble's checks. */
+async function startService({ nextAnswer }: Plan, { ensemble }: WitnessedServer) {
   const calls = new EventEmitter();
   const callers = new Set<number>();
   let [outages, callCount] = [0, 0];
-  const server = createServer(({ url }, response) => {
+  const server = createServer(({ method, url, headers }, response) => {
+    if (method === 'POST') {
+      void ensemble?.called({ method, path: url!, client: String(headers['zootrope-client']) });
+      return void response.end();
+    }
     const { status, afterMs } = outages > 0 ? { status: 503, afterMs: 5 } : nextAnswer();
     setTimeout(() => response.writeHead(status).end(), afterMs);
     callCount++;

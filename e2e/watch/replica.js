@@ -1,21 +1,21 @@
 /**
  * Calls a service under a lock, again and again, until its standard input ends:
  *
- *   node replica.js STYLE NAME CONNECT_STRING SERVICE_URL SESSION_TIMEOUT_MS TRY_TIMEOUT_MS PAUSE_MS
+ *   node replica.js SETTINGS_AS_JSON
  *
  * It knows nothing of the recording. It notes what it sees through the package's public API in its own log.
  */
-import { get } from 'node:http';
+import { get, request } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createActor, toPromise } from 'xstate';
 import { circuitBreaker, retry, withBreaker, withContext, withRetry } from '../../dist/core/node/machines/index.js';
 import { note } from './own-log.js';
 
-const [style, name, connectString, service, sessionTimeoutMs, tryTimeoutMs, pauseMs] = process.argv.slice(2);
-const sessionOptions = { name, timeoutMs: Number(sessionTimeoutMs) };
+const { style, name, gate, permits, connectString, service, receipts, ...times } = JSON.parse(process.argv[2]);
+const sessionOptions = { name, timeoutMs: times.sessionTimeoutMs };
 const retryOptions = {
   totalCalls: 3,
-  tryTimeoutMs: Number(tryTimeoutMs),
+  tryTimeoutMs: times.tryTimeoutMs,
   whenUnsure: 'always',
   backoff: { kind: 'fixed', baseMs: 40 },
 };
@@ -29,8 +29,25 @@ async function repeat(round) {
   while (!isFinishing) {
     // A round fails whenever a fault strikes, and the next round starts afresh.
     await round().catch(() => {});
-    await sleep(Number(pauseMs));
+    await sleep(times.pauseMs);
   }
+}
+
+let receiptCount = 0;
+
+/** It takes no signal, so a process that wakes up without its permit still sends it. */
+async function postReceipt() {
+  const receipt = ++receiptCount;
+  note('posts', { receipt });
+  await new Promise((resolve) => {
+    const onAnswer = (response) => {
+      note('posted', { receipt });
+      resolve(response.resume());
+    };
+    request(`${receipts}/receipts`, { method: 'POST', headers: { 'Zootrope-Client': name } }, onAnswer)
+      .on('error', resolve)
+      .end();
+  });
 }
 
 /** @returns the work of one job, and the function through which its caller reports how the call has ended. */
@@ -40,10 +57,12 @@ function jobOf(job) {
     new Promise((resolve, reject) => {
       let isOver = false;
       const end = (outcome) => {
-        if (!isOver) note('tried', { job, outcome });
+        if (isOver) return;
         isOver = true;
-        if (outcome === 'succeeded') resolve();
-        else reject(new Error(outcome));
+        note('tried', { job, outcome });
+        const settle = () => (outcome === 'succeeded' ? resolve() : reject(new Error(outcome)));
+        if (receipts) void postReceipt().then(settle);
+        else settle();
       };
       note('tries', { job, attempt: ++tries });
       signal.addEventListener('abort', () => end('aborted'));
@@ -85,7 +104,7 @@ function lockedActor(withLock, path) {
   const retried = withRetry(guarded, retryOptions);
   return async (session) => {
     ending = 'givesUp';
-    const actor = createActor(withLock(session, path, retried));
+    const actor = createActor(withLock(session, path, retried, { permits }));
     actor.subscribe({ next: ({ context }) => context?.progress.lock.state === 'held' && holds(), error() {} });
     try {
       await calling(() => toPromise(actor.start()));
@@ -109,6 +128,31 @@ function sharedSession(sessionOn) {
   };
 }
 
+/** Repeats a turn with a client, which it replaces after an expiry. @param turn gets the client, and the work to do under the lock. */
+async function withClient(turn) {
+  const { connect } = await import('../../dist/core/node/client.js');
+  const call = wrappedFunction(gate);
+  async function work({ signal }) {
+    note('believes', { job: gate });
+    const stop = () => note('stops', { job: gate });
+    signal.addEventListener('abort', stop);
+    await call(signal).catch(() => {});
+    if (!signal.aborted) stop();
+    signal.removeEventListener('abort', stop);
+  }
+  let zk;
+  await repeat(async () => {
+    if (zk?.state === 'expired') await zk.close();
+    if (!zk || zk.state === 'closed' || zk.state === 'expired') {
+      zk = await connect(connectString, sessionOptions);
+      const session = zk.sessionId;
+      zk.on('expired', ({ by }) => by === 'ensemble' && note('expired', { session }));
+    }
+    await turn(zk, work);
+  });
+  await zk?.close();
+}
+
 const styles = {
   /** The plain wrappers, without ZooKeeper. */
   async wrappers() {
@@ -119,7 +163,7 @@ const styles = {
   /** `withLock` over `withRetry` and `withBreaker`, with a new session for each round. */
   async withLock() {
     const { sessionOn, withLock } = await loadRecipes();
-    const run = lockedActor(withLock, '/jobs/a');
+    const run = lockedActor(withLock, gate);
     await repeat(() => run(sessionOn(connectString, sessionOptions)));
   },
 
@@ -127,7 +171,7 @@ const styles = {
   async twoLocks() {
     const { sessionOn, withLock } = await loadRecipes();
     const session = sharedSession(sessionOn);
-    const runs = ['/jobs/a', '/jobs/b'].map((path) => lockedActor(withLock, path));
+    const runs = [gate, '/jobs/b'].map((path) => lockedActor(withLock, path));
     await Promise.all(runs.map((run) => repeat(() => run(session()))));
     session().stop();
   },
@@ -135,10 +179,10 @@ const styles = {
   /** It keeps its place through a doubt, so one turn can have several beliefs. */
   async lockOn() {
     const { lockOn, sessionOn } = await loadRecipes();
-    const [job, session] = ['/jobs/a', sharedSession(sessionOn)];
+    const [job, session] = [gate, sharedSession(sessionOn)];
     const call = wrappedFunction(job);
     await repeat(async () => {
-      const lock = createActor(lockOn(session()), { input: { path: job } }).start();
+      const lock = createActor(lockOn(session()), { input: { path: job, permits } }).start();
       await new Promise((resolve) => {
         let belief;
         const stop = () => {
@@ -164,27 +208,14 @@ const styles = {
     session().stop();
   },
 
-  /** `connect` and `zk.lock`. */
-  async client() {
-    const { connect } = await import('../../dist/core/node/client.js');
-    const job = '/jobs/a';
-    const call = wrappedFunction(job);
-    let zk;
-    await repeat(async () => {
-      if (zk?.state === 'expired') await zk.close();
-      if (!zk || zk.state === 'closed' || zk.state === 'expired') {
-        zk = await connect(connectString, sessionOptions);
-        const session = zk.sessionId;
-        zk.on('expired', ({ by }) => by === 'ensemble' && note('expired', { session }));
-      }
-      const lock = await zk.lock(job);
-      note('believes', { job });
-      await call(lock.signal).catch(() => {});
-      note('stops', { job });
+  client: () =>
+    withClient(async (zk, work) => {
+      const lock = await (permits === 1 ? zk.lock(gate) : zk.semaphore(gate, permits));
+      await work(lock);
       await lock.release();
-    });
-    await zk?.close();
-  },
+    }),
+
+  leader: () => withClient((zk, work) => zk.lead(gate, work)),
 };
 
 await styles[style]();

@@ -8,9 +8,14 @@ export type Bracket = readonly [earliestMs: number, latestMs: number];
 
 /** A line of own-log.js. */
 export interface LogEntry {
-  /** With `givesUp`, a `withLock` has ended before its work began. */
-  type: 'beat' | 'turn' | 'believes' | 'stops' | 'givesUp' | 'tries' | 'tried' | 'rejected' | 'breaker' | 'expired';
+  /** With `givesUp`, a `withLock` has ended before its work began. A receipt is `posted` once it has been answered. */
+  type:
+    | ('beat' | 'turn' | 'believes' | 'stops' | 'givesUp' | 'expired')
+    | ('tries' | 'tried' | 'rejected' | 'breaker' | 'posts' | 'posted');
   at: Bracket;
+  /** When the line was written, unless it is a `beat` or a `turn`. */
+  notedMs?: number;
+  receipt?: number;
   /** The path of the lock under which the work runs. Each job has its own retry and breaker. */
   job?: string;
   attempt?: number;
@@ -25,7 +30,7 @@ export interface Life extends Replica {
   log: LogEntry[];
   /** From SIGSTOP to SIGCONT. */
   freezes: { fromMs: number; toMs: number }[];
-  /** From SIGKILL until the process was gone. */
+  /** From SIGKILL, or from when a frozen process was last seen, until the process was gone. */
   killed?: Bracket;
   /** The time of the last line in its recording. A killed process takes the later lines with it. */
   recordedUntilMs: number;
@@ -41,6 +46,8 @@ export interface ServerZnode {
   session: string;
   created: Bracket;
   deleted?: Bracket;
+  /** The time that the server wrote into the transaction that deleted it. */
+  stamped?: Bracket;
 }
 
 export interface ServerSession {
@@ -56,4 +63,6 @@ export interface Truth {
   /** In the order of their creation. */
   znodes: ServerZnode[];
   sessions: ServerSession[];
+  /** When the recording was closed. */
+  closed: Bracket;
 }
