@@ -24,6 +24,7 @@ const shownByExample: Readonly<Record<string, ColumnStory['example']>> = {
   'build-a-lock': 'lock',
   'lock-recipe': 'lock',
   'thundering-herd': 'lock',
+  'timing-not-load': 'gate',
   'orphan-lock': 'lock',
   'dead-holder': 'lock',
   'two-holders': 'lock',

@@ -5,7 +5,7 @@ import type { ServiceHost } from '../calls/service-host.ts';
 import { checksOf, type TestEnsembleOptions } from '../serve/ensemble-options.ts';
 import type { OpenEnsemble } from '../serve/start-ensemble.ts';
 import { readClaim } from '../serve/trial/claim.ts';
-import type { CallSender } from '../serve/trial/test-context.ts';
+import type { CallSender, ServiceState } from '../serve/trial/test-context.ts';
 import { socketOwners } from '../wire/socket-owners.ts';
 
 export interface ServiceListener extends Pick<ServiceHost, 'onRequest' | 'onPort'> {
@@ -28,7 +28,8 @@ export function requestForwarder(ensemble: OpenEnsemble, options: TestEnsembleOp
   const isJudged = checks.some(({ method }) => method);
   const senders = new WeakMap<Socket, number | undefined>();
   const identified = new WeakMap<IncomingMessage, CallSender | undefined>();
-  const open = new Map<ServerResponse, string>();
+  const open = new Map<ServerResponse, ServiceState['unanswered']>();
+  let requestCount = 0;
   let isDown = false;
   let hasEnded = false;
   let line = Promise.resolve();
@@ -40,7 +41,7 @@ export function requestForwarder(ensemble: OpenEnsemble, options: TestEnsembleOp
   }
 
   function reportState(): void {
-    const state = { unanswered: [...open.values()][0], isDown };
+    const state = { unanswered: [...open.values()][0], requestCount, isDown };
     if (isJudged && !hasEnded) void inOrder(() => ensemble.serviceChanged(state));
   }
 
@@ -53,7 +54,7 @@ export function requestForwarder(ensemble: OpenEnsemble, options: TestEnsembleOp
     const call = { method, path: pathOf(url), client, pid, isFromTest: pid === process.pid };
     const judged = inOrder(async () => void identified.set(request, await ensemble.called(call)));
     if (!isJudged) return undefined;
-    open.set(response, `${method} ${call.path}`);
+    open.set(response, { text: `${method} ${call.path}`, number: ++requestCount });
     reportState();
     response.once('close', () => {
       open.delete(response);

@@ -135,7 +135,8 @@ function reasonOf(
   const hasLost = held.some(
     ({ loss, toMs = Infinity }) => loss !== undefined && toMs >= request.atMs && isInTime(toMs),
   );
-  const lost = hasLost ? 'has lost the lock' : 'may have lost the lock';
+  const share = held.at(-1)?.kind === 'semaphore' ? 'its permit' : 'the lock';
+  const lost = `${hasLost ? 'has' : 'may have'} lost ${share}`;
   const { abandoned } = request;
   const why = abandoned && isInTime(abandoned.atMs) ? abandoned.why : undefined;
   // A process that is killed may have written its last line before the request's.
@@ -166,7 +167,8 @@ function afterHangUp(step: SeenStep, own: readonly SeenStep[]): SeenStep {
   return next?.is === 'note' ? { ...step, row: { ...step.row, atMs: next.atMs } } : step;
 }
 
-function holdingSteps({ who, lock, fromMs, toMs, loss }: LockHolding): SeenStep[] {
+function holdingSteps({ who, lock: path, kind, fromMs, toMs, loss }: LockHolding): SeenStep[] {
+  const lock = kind === 'semaphore' ? `a permit of ${path}` : path;
   const start = noteOn(who, fromMs, 'plain', fromMs <= 0 ? `holds ${lock} from before the test` : `gets ${lock}`);
   if (toMs === undefined) return [start];
   return [start, noteOn(who, toMs, loss ? 'risk' : 'plain', loss ? `loses ${lock}: ${loss}` : `releases ${lock}`)];

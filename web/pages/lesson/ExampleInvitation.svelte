@@ -4,17 +4,27 @@
 
   const { subject }: { subject: NonNullable<ColumnStory['example']> } = $props();
 
+  const watching = { argument: '', page: 'start-watch', link: 'watch your own program', rest: 'in the same way' };
   const words = {
-    lock: { sight: 'a lock pass between three real processes', step: 'freeze the one that holds it' },
-    breaker: { sight: 'a breaker open in a real process', step: 'break the service that it calls' },
+    lock: { ...watching, sight: 'a lock pass between three real processes', step: 'freeze the one that holds it' },
+    breaker: { ...watching, sight: 'a breaker open in a real process', step: 'break the service that it calls' },
+    gate: {
+      sight: 'three real workers share a gate',
+      argument: ' gate',
+      step: 'freeze one that holds a permit',
+      page: 'gate',
+      link: 'build, test and draw that system',
+      rest: 'with one guide',
+    },
   };
-  const { sight, step } = $derived(words[subject]);
+  const { sight, argument, step, page, link, rest } = $derived(words[subject]);
 </script>
 
 <p class="say">
   To see {sight}, <a href="./manual-start-install.html">install Zootrope</a>, run
-  <code>npx zootrope watch --example</code>, and {step}. You can
-  <a href="./manual-start-watch.html">watch your own program</a> in the same way.
+  <code>npx zootrope watch --example{argument}</code>, and {step}. You can
+  <a href="./manual-{page}.html">{link}</a>
+  {rest}.
 </p>
 
 <style>

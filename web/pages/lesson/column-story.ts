@@ -14,7 +14,7 @@ export interface ColumnStory extends Story<ColumnBeat> {
   /** The beats that the reader's progress counts, as the home page and courses list them. */
   counted: BeatNumbers<string>;
   /** Its subject, if `zootrope watch --example` shows that too. */
-  example?: 'lock' | 'breaker' | undefined;
+  example?: 'lock' | 'breaker' | 'gate' | undefined;
 }
 
 export interface LessonPlace {

@@ -6,6 +6,8 @@ export interface HolderLoss {
   atMs: number;
   /** Whether the app was seen to do anything later. */
   isFollowed: boolean;
+  /** Whether its client has held the lock again, and so knows of the loss. */
+  isRegained?: true;
   /** A session that later held the same lock undisturbed, until it gave the lock up itself. */
   successor?: string;
 }
@@ -29,7 +31,11 @@ export function openExposure() {
     work: (): number => work,
     /** Whether anybody has held one of the check's locks. */
     wasHeld: (): boolean => wasHeld,
-    onHeld: (): void => void (wasHeld = true),
+    /** @param isOwn whether a session belongs to the client that now holds the lock. */
+    onHeld(lock: string, isOwn: (session: string) => boolean): void {
+      wasHeld = true;
+      for (const loss of losses) if (loss.lock === lock && isOwn(loss.session)) loss.isRegained = true;
+    },
     onActivity,
     onWork(): void {
       work++;

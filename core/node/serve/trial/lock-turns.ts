@@ -55,7 +55,7 @@ export function lockTurns(lock: string, held: readonly Ephemeral[], context: Tur
 
   function acquire({ session }: Ephemeral): void {
     turns.set(session, ++turn);
-    exposure.onHeld();
+    exposure.onHeld(lock, (other) => observer.nameOf(other) === observer.nameOf(session));
     coverage?.onHeld(lock, session);
     journal.add({ type: 'acquired', session, path: lock });
   }

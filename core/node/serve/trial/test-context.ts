@@ -27,8 +27,9 @@ export interface ServiceCall {
 
 /** What keeps a check from seeing the requests that the app would send next. */
 export interface ServiceState {
-  /** A request that has no answer yet, as in `POST /charges`. */
-  unanswered?: string | undefined;
+  /** The oldest request that has no answer yet, as in `POST /charges`, and its number among all requests. */
+  unanswered?: { text: string; number: number } | undefined;
+  requestCount: number;
   /** Whether a fault has closed the service's port. */
   isDown: boolean;
 }
@@ -65,6 +66,7 @@ export interface LockHolding {
   who: string;
   session: string;
   lock: string;
+  kind: 'lock' | 'semaphore';
   /** Not above zero if it began before the test. */
   fromMs: number;
   toMs?: number | undefined;

@@ -193,7 +193,8 @@ function reportStep(event: TrialEvent, { trial, story, holdings, former, zeroMs 
   const ended = holdings.filter(({ end }) => end === event);
   const [first] = ended;
   if (!first || !(isLost(first) || first === former)) return step;
-  const locks = first.start.path + (ended.length > 1 ? ` and ${ended.length - 1} more` : '');
+  const share = trial.observer.incidentAt(first.start.path)?.purpose === 'semaphore' ? 'its permit of ' : '';
+  const locks = share + first.start.path + (ended.length > 1 ? ` and ${ended.length - 1} more` : '');
   if (!isLost(first)) return note(first, 'risk', `releases ${locks}`);
   const cause = event.type === 'expired' ? 'its session expires' : `${columnOf(event, trial)} deletes its znode`;
   return note(first, 'risk', `loses ${locks}: ${cause}`);
@@ -291,7 +292,7 @@ export function trialHistory(trial: Trial<Cluster>, startedAtMs: number): TrialH
 function allHoldings({ trial: { observer }, zeroMs }: Source): LockHolding[] {
   const locks = locationsIn(observer.queues()).filter(({ purpose }) => purpose !== 'list');
   return locks
-    .flatMap(({ path: lock, queue }) =>
+    .flatMap(({ path: lock, purpose, queue }) =>
       queue.ephemerals.flatMap((ephemeral): LockHolding[] => {
         const { session, heldFromMs, toMs, removedBy } = ephemeral;
         if (heldFromMs === undefined) return [];
@@ -300,7 +301,17 @@ function allHoldings({ trial: { observer }, zeroMs }: Source): LockHolding[] {
         const loss = isLoss(ephemeral) ? cause : undefined;
         // A znode's times are rounded down to whole milliseconds, which would put its loss before the fault that caused it.
         const [fromMs, endMs] = [heldFromMs + 1 - zeroMs, toMs === undefined ? undefined : toMs + 1 - zeroMs];
-        return [{ who: observer.nameOf(session), session, lock, fromMs, toMs: endMs, loss }];
+        return [
+          {
+            who: observer.nameOf(session),
+            session,
+            lock,
+            kind: purpose === 'semaphore' ? purpose : 'lock',
+            fromMs,
+            toMs: endMs,
+            loss,
+          },
+        ];
       }),
     )
     .sort((a, b) => a.fromMs - b.fromMs)
