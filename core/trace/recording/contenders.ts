@@ -18,6 +18,8 @@ interface Change {
   entry: Entry;
   /** When the observer heard of it. */
   heardMs?: number;
+  /** Whether its owner's request and the reply to it were close enough together to date it. */
+  isDated?: boolean;
 }
 
 interface Contender {
@@ -38,6 +40,8 @@ interface Contender {
 const mostRemembered = 600;
 /** Puts a change before the step at which a client learned of it. */
 const justBeforeMs = 0.001;
+/** This is less than the shortest stall of the observer. */
+const datedWithinMs = 500;
 
 export const sequenceOf = (path: string): number => Number(/\d{10}$/.exec(path)?.[0]);
 
@@ -87,6 +91,7 @@ export class Contenders {
     contender.owner ??= lease?.sessionId;
     contender.lease ??= lease;
     contender.zxid ??= zxid;
+    contender.created.isDated = asked.toMs - asked.fromMs < datedWithinMs;
     this.#date(contender.created, asked.toMs - justBeforeMs);
   }
 
@@ -129,6 +134,7 @@ export class Contenders {
     if (!contender) return;
     if (contender.release && isByRequest !== undefined) contender.release.isDone ||= isByRequest;
     this.#delete(contender, atMs - justBeforeMs);
+    if (isByRequest && contender.release) contender.deleted!.isDated = atMs - contender.release.askedMs < datedWithinMs;
   }
 
   /** Brings the entries up to date with the evidence. @returns the steps that tell whose sessions own the znodes among `shown`. */
@@ -150,6 +156,13 @@ export class Contenders {
         ({ isObserved, episode, created }) => !isObserved && episode.isKept && created.entry.atMs < nowMs - promptlyMs,
       )
       .map(({ created, deleted }) => ({ fromMs: created.entry.atMs, toMs: deleted?.entry.atMs ?? Infinity }));
+  }
+
+  /** @returns whether the observer heard of a change in a period that no client has dated. */
+  hasUndatedChange({ fromMs, toMs }: HostPeriod): boolean {
+    for (const { heardMs = -Infinity, isDated } of this.#changes())
+      if (!isDated && fromMs <= heardMs && heardMs <= toMs) return true;
+    return false;
   }
 
   #whyGone({ deleted, release, lease }: Contender): NonNullable<ZnodeRecord['why']> {

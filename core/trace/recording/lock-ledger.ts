@@ -18,7 +18,7 @@ import { traceOf } from './trace-of.ts';
 const settleMs = 2 * promptlyMs;
 /** A lock that is in use is judged about this often. */
 const periodMs = 2000;
-/** A process whose lines are overdue is waited for until this many entries have piled up. They take some 50 MB. */
+/** Overdue lines, or an observer that has stalled, are waited for until this many entries have piled up. They take some 50 MB. */
 const mostWaitingEntries = 100_000;
 const mostCounted = 100;
 
@@ -46,9 +46,11 @@ export class LockLedger {
   /**
    * Judges what has settled, and forgets the locks that there is no room for.
    *
-   * @param heardMs the time up to which the lines of every process have arrived.
+   * @param linesMs the time up to which the lines of every process have arrived.
    */
-  settle(nowMs: number, heardMs: number): void {
+  settle(nowMs: number, linesMs: number): void {
+    const stall = this.#histories.observer.stalls.find(({ toMs }) => toMs > nowMs - settleMs);
+    const heardMs = Math.min(linesMs, stall?.fromMs ?? Infinity);
     const { all } = this.#locks;
     const waiting = () =>
       all.flatMap(({ history }) => history.unjudged()).reduce((sum, { entries }) => sum + entries.length, 0);

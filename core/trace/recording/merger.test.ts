@@ -103,6 +103,16 @@ describe('a znode that goes', () => {
     expect(faultsIn(scene.trace())).toEqual(['gap server unobserved 5 s']);
   });
 
+  test('while the observer is stalled leaves no gap if its owner has released it', () => {
+    const { scene, ana, turn } = holding();
+    scene.tell((merger, atMs) => merger.awake(atMs));
+    ana.release(turn, 3000);
+    scene.wait(2990);
+    scene.tell((merger, atMs) => merger.awake(atMs));
+    scene.wait(2000);
+    expect(faultsIn(scene.trace())).toEqual([]);
+  });
+
   test('while the observer is disconnected is found missing afterwards', () => {
     const { scene } = holding();
     scene.observe({ observer: 'lost' });

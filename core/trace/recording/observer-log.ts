@@ -14,10 +14,17 @@ export class ObserverLog {
   /** When it last began to watch. */
   sinceMs = -Infinity;
   #gaps: HostPeriod[] = [{ fromMs: -Infinity, toMs: Infinity }];
+  #stalls: HostPeriod[] = [];
   #awakeMs = Infinity;
 
+  /** When it wasn't connected. */
   get gaps(): readonly HostPeriod[] {
     return this.exists ? this.#gaps : [];
+  }
+
+  /** A stalled observer misses no change, but can't tell when the changes happened. */
+  get stalls(): readonly HostPeriod[] {
+    return this.exists ? this.#stalls : [];
   }
 
   watching(atMs: number): void {
@@ -28,22 +35,26 @@ export class ObserverLog {
 
   lost(atMs: number): void {
     this.exists = true;
-    this.#miss(atMs, Infinity);
+    this.#gaps = withPeriod(this.#gaps, { fromMs: atMs, toMs: Infinity });
   }
 
-  /** A stalled observer misses no change, but can't tell when the changes happened. */
   awake(atMs: number): void {
-    if (atMs - this.#awakeMs > stalledMs) this.#miss(this.#awakeMs, atMs + catchUpMs);
+    if (atMs - this.#awakeMs > stalledMs)
+      this.#stalls = withPeriod(this.#stalls, { fromMs: this.#awakeMs, toMs: atMs + catchUpMs });
     this.#awakeMs = atMs;
   }
 
   /** @returns the earliest time at which a change can have happened, if the observer heard of it at `heardMs`. */
   earliestFor(heardMs: number): number {
-    return this.#gaps.find(({ fromMs, toMs }) => fromMs <= heardMs && heardMs <= toMs)?.fromMs ?? heardMs;
+    return (
+      union([...this.#gaps, ...this.#stalls]).find(({ fromMs, toMs }) => fromMs <= heardMs && heardMs <= toMs)
+        ?.fromMs ?? heardMs
+    );
   }
+}
 
-  #miss(fromMs: number, toMs: number): void {
-    this.#gaps = union([...this.#gaps, { fromMs, toMs }]);
-    if (this.#gaps.length > mostGaps) this.#gaps.splice(0, 2, { fromMs: -Infinity, toMs: this.#gaps[1]!.toMs });
-  }
+function withPeriod(periods: readonly HostPeriod[], period: HostPeriod): HostPeriod[] {
+  const all = union([...periods, period]);
+  if (all.length > mostGaps) all.splice(0, 2, { fromMs: all[0]!.fromMs, toMs: all[1]!.toMs });
+  return all;
 }

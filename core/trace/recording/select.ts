@@ -4,6 +4,7 @@ import type { RecordingGap, Typed } from '../record.ts';
 import type { Entry, MachinePlace } from './entry.ts';
 import type { KeptFailure } from './failures.ts';
 import type { Histories } from './histories.ts';
+import { promptlyMs } from './lease-evidence.ts';
 import type { SeenLock } from './seen-locks.ts';
 import type { ProcessLife } from './process-life.ts';
 import { participantAt } from './roster.ts';
@@ -137,7 +138,13 @@ function described({ observer }: Histories, { contenders }: SeenLock, entries: r
 
 function unobserved({ observer }: Histories, locks: readonly SeenLock[], nowMs: number): RecordedDisturbance[] {
   const unseen = observer.exists ? locks.flatMap(({ contenders }) => contenders.unobserved(nowMs)) : [];
-  return union([...observer.gaps, ...unseen]).map((period) => gap(period, { of: 'server', why: 'unobserved' }));
+  // A stall hides nothing if the clients have dated every change in it, which shows once the observer has caught up.
+  const stalls = observer.stalls.filter(
+    (stall) => stall.toMs > nowMs - promptlyMs || locks.some(({ contenders }) => contenders.hasUndatedChange(stall)),
+  );
+  return union([...observer.gaps, ...stalls, ...unseen]).map((period) =>
+    gap(period, { of: 'server', why: 'unobserved' }),
+  );
 }
 
 /** A process that has no entry in a selection may have used its lock in the records that were dropped. @returns those gaps. */
