@@ -9,12 +9,13 @@ import {
 import { longestOf, unexplainedIn, worstOf } from '../../analysis/facts/gate/account.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import { type GapPeriod, gapsFor } from '../../analysis/facts/recording/gaps.ts';
-import { commonPart, outside, periodBetween, type RecordedPeriod } from '../../analysis/facts/recording/periods.ts';
+import { commonPart, outside, type RecordedPeriod } from '../../analysis/facts/recording/periods.ts';
 import type { Interval } from '../../analysis/facts/steps.ts';
 import { groupBy } from '../../collections/group-by.ts';
 import { failureOf } from './call-failure.ts';
 import type { CallLoad, GateLoad, Load, LoadBar, LoadGap, LoadStory } from './load-data.ts';
 import { type Narrative, openingOf } from './narrative.ts';
+import { keptPartsOf } from './kept-parts.ts';
 import { breakerStatuses, gapLabels } from './wording.ts';
 
 type OwnedPeriod = RecordedPeriod & { who: string };
@@ -23,7 +24,7 @@ export function loadOf(narrative: Narrative): Load {
   const { facts, words, passages } = narrative;
   const hasCalls = facts.processes.some(({ calls }) => calls.length > 0) || facts.gaps.some(({ of }) => of === 'calls');
   return {
-    parts: partsOf(facts),
+    parts: keptPartsOf(facts).map(({ fromMs, toMs }) => ({ fromMs, toMs })),
     isTrimmed: facts.isTrimmed,
     story: storyOf(narrative),
     gate: facts.lock && gateLoad(facts, facts.lock.permits, words),
@@ -38,17 +39,6 @@ export function loadOf(narrative: Narrative): Load {
         : [],
     ),
   };
-}
-
-/** The axis is linear, so a long time that wasn't kept divides the recording. It never divides a false belief. */
-function partsOf({ start, end, gaps, lock, account }: RecordingFacts): Interval[] {
-  const whole = periodBetween(start, end);
-  const trimmed = gapsFor(gaps, lock ? 'lock' : 'calls').filter(({ why }) => why === 'trimmed');
-  const long = outside(trimmed, account.falseBeliefs).filter(
-    ({ fromMs, toMs }) => fromMs <= whole.fromMs || toMs - fromMs > (whole.toMs - whole.fromMs) / 5,
-  );
-  const parts = outside([whole], long).filter(({ fromMs, toMs }) => toMs > fromMs);
-  return (parts.length > 0 ? parts : [whole]).map(({ fromMs, toMs }) => ({ fromMs, toMs }));
 }
 
 /** What the account says beyond its headline. */

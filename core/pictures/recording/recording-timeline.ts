@@ -1,8 +1,9 @@
 /** The timeline of a recording: the server's truth, what each process believes, and then each one's calls and breakers. */
 import { type GateWords, stranger } from '../../analysis/check/gate-story.ts';
+import { longestOf, worstOf } from '../../analysis/facts/gate/account.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import { gapsFor } from '../../analysis/facts/recording/gaps.ts';
-import { covers, outside, periodBetween } from '../../analysis/facts/recording/periods.ts';
+import { covers } from '../../analysis/facts/recording/periods.ts';
 import type { RecordedProcess } from '../../analysis/facts/recording/process.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
@@ -12,6 +13,7 @@ import { during, inTurn, laneUntil, type Look, blank } from '../timeline/spans.t
 import { emptyLane, type Lane, type Mark, type Span, type Timeline } from '../timeline/timeline.ts';
 import { breakerLanes, callsLane, gapSpan, timesOf } from './call-lanes.ts';
 import { isDecisive } from './happening.ts';
+import { keptPartsOf } from './kept-parts.ts';
 import { type Narrative, openingOf } from './narrative.ts';
 import { runsMachine, type Standing, usesLock } from './standing.ts';
 import { activeOf, computed, stretchesOf } from './tracks.ts';
@@ -46,22 +48,15 @@ export function recordingTimeline(narrative: Narrative): Timeline {
   };
 }
 
-/**
- * The axis is linear, so a long gap in the middle would squeeze everything else. The timeline then shows one side of it: the
- * present in a live recording, and otherwise the last part in which something went wrong. A gap at the beginning is never shown.
- */
+/** Shows one part: the present in a live recording, and otherwise the one with the lock's worst failure, or the last with any trouble. */
 function shownPeriodOf({ facts, passages, isLive }: Narrative) {
-  const whole = periodBetween(facts.start, facts.end);
-  const long = gapsFor(facts.gaps, facts.lock ? 'lock' : 'calls').filter(
-    ({ why, fromMs, toMs }) =>
-      why === 'trimmed' &&
-      toMs > whole.fromMs &&
-      (fromMs <= whole.fromMs || toMs - fromMs > (whole.toMs - whole.fromMs) / 3),
-  );
-  const parts = outside([whole], long).filter(({ fromMs, toMs }) => toMs > fromMs);
+  const parts = keptPartsOf(facts);
+  const worst = worstOf(facts.account.falseBeliefs) ?? longestOf(facts.account.excesses);
   const decisive = passages.filter(({ happenings }) => happenings.some(isDecisive));
-  const troubled = parts.findLast((part) => decisive.some(({ seq }) => covers(part, seq)));
-  const shown = (isLive ? undefined : troubled) ?? parts.at(-1) ?? whole;
+  const troubled = parts.findLast((part) =>
+    worst ? covers(part, worst.fromSeq) : decisive.some(({ seq }) => covers(part, seq)),
+  );
+  const shown = (isLive ? undefined : troubled) ?? parts.at(-1)!;
   const notes = [
     ...(shown.isTornFrom
       ? [
@@ -75,7 +70,7 @@ function shownPeriodOf({ facts, passages, isLive }: Narrative) {
         ]
       : []),
     ...(shown.isTornTo
-      ? [{ atMs: shown.toMs, text: `After a long gap, the recording goes on until ${formatDuration(whole.toMs)}.` }]
+      ? [{ atMs: shown.toMs, text: `After a long gap, the recording goes on until ${formatDuration(facts.end.atMs)}.` }]
       : []),
   ];
   return { fromMs: shown.fromMs, toMs: Math.max(shown.toMs, shown.fromMs + 1), notes };

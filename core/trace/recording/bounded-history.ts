@@ -93,7 +93,7 @@ export class BoundedHistory {
   /** @returns every episode that has yet to be judged to its end, whatever the budget. A dead holder's turn lasts as long as its znode. */
   unjudged(): RecordedEpisode[] {
     const isOpen = (episode: RecordedEpisode) => !episode.isOver || periodOf(episode).toMs > this.judgedMs;
-    return [...this.#running, ...this.#finished].filter((each) => isOpen(each) || (each.znode && isOpen(each.znode)));
+    return [...this.#running, ...this.#finished].filter((each) => isOpen(each) || each.parts?.some(isOpen));
   }
 
   /**
@@ -117,7 +117,7 @@ export class BoundedHistory {
     for (const episode of this.#finished)
       if (periodOf(episode).toMs < fromMs) leftOut.add(episode);
       else if (!leftOut.has(episode)) kept.add(episode);
-    for (const { znode } of kept) if (znode && spared.has(znode)) kept.add(znode);
+    for (const { parts = [] } of kept) for (const part of parts) if (spared.has(part)) kept.add(part);
     const entries = [...kept].flatMap((episode) => episode.entries);
     const gaps = pruned(this.#joined([...this.#gaps, ...Array.from(leftOut, gapOver), ...hidden], own), entries);
     return { entries, lastSteps: gaps.flatMap(({ lastSteps }) => lastSteps), gaps };

@@ -24,6 +24,7 @@ export interface CallThread extends Thread {
 /** A call is remembered for a moment after its end, while its outcome or cancellation passes through the other policies. */
 const mostFinished = 50;
 const mostNamed = 50;
+const mostParts = 10;
 
 function rootOf(call: string): string {
   const dot = call.indexOf('.');
@@ -100,7 +101,10 @@ export class Calls {
   called({ stack, call, within }: CallLine): CallThread {
     const thread = this.threadOf(this.idOf(stack, call), true);
     thread.within = this.runningTry(within);
-    if (thread.within !== undefined) this.#scribe.histories.callTally.begun--;
+    if (thread.within === undefined) return thread;
+    this.#scribe.histories.callTally.begun--;
+    const { episode } = this.threadOf(thread.within, false);
+    episode.parts = [...(episode.parts ?? []), thread.episode].slice(-mostParts);
     return thread;
   }
 

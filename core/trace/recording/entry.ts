@@ -47,8 +47,8 @@ export interface RecordedEpisode {
   /** When it ended, if it has no entry for that because its process died. */
   endMs?: number;
   isKept: boolean;
-  /** The znode with which a turn has held its lock. Neither can be judged without the other. */
-  znode?: RecordedEpisode | undefined;
+  /** Those without which it can't be understood: the znode with which a turn held its lock, or the latest calls that a call's tries made. */
+  parts?: RecordedEpisode[];
 }
 
 export function periodOf({ entries, endMs = -Infinity }: Pick<RecordedEpisode, 'entries' | 'endMs'>): HostPeriod {

@@ -102,7 +102,7 @@ export function surroundingsOf(
       left -= episode.entries.length;
     }
   }
-  for (const { znode } of chosen) if (znode) chosen.add(znode);
+  for (const { parts = [] } of chosen) for (const part of parts) chosen.add(part);
   return chosen;
 }
 

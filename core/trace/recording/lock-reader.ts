@@ -57,11 +57,9 @@ export class LockReader implements MachineReader {
     const entry = this.#scribe.writeStep(turn, this.place!, step, this.#session?.causeOf(event));
     this.#session?.emitted(effects, entry);
     if (at <= turn.lock.judging.untilMs) turn.lock.judging.hasLateSteps = true;
-    const znode = textOf(
-      effects.find(({ type }) => type === 'held'),
-      'path',
-    );
-    if (znode !== undefined) turn.episode.znode ??= turn.lock.contenders.episodeAt(znode, at);
+    const held = effects.find(({ type }) => type === 'held');
+    const znode = held && turn.lock.contenders.episodeAt(textOf(held, 'path') ?? '', at);
+    if (znode) turn.episode.parts ??= [znode];
     if (to.startsWith('lost') && event.type !== 'closed')
       this.#scribe.histories.losses.add({ id: String(entry.id), place: this.path, fromMs: at, toMs: at });
     if (isBetweenTurns(to)) this.#end();

@@ -107,7 +107,7 @@ export function select(histories: Histories, wanted: Wanted): Selection {
 
 /** Selects all that a judge has yet to see of one lock. Nothing of that has been trimmed, so only lost records make a gap. */
 export function selectUnjudged(histories: Histories, lock: SeenLock, nowMs: number): Selection {
-  const episodes = lock.history.unjudged().flatMap((episode) => [episode, episode.znode ?? []].flat());
+  const episodes = lock.history.unjudged().flatMap((episode) => [episode, ...(episode.parts ?? [])]);
   const entries = new Set(
     described(
       histories,
