@@ -161,7 +161,9 @@ const table: Record<string, Row> = {
 
   'core/authoring/language/parse': { may: inCore('text scenario'), types: ['core/machines'] },
   'core/authoring/language/build': {
-    may: inCore('collections trace machines text scenario facts painters cast lanes language/parse'),
+    may: inCore(
+      'collections trace machines text scenario facts painters cast lanes timeline/gate-bands.ts language/parse',
+    ),
     types: kernel,
   },
   'core/authoring/language/judge': {

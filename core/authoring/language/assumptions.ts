@@ -21,8 +21,9 @@ import {
   findInAny,
   firstCallers,
   isBreaker,
+  isCallChain,
+  isOverload,
   participantsOf,
-  runKindOf,
   type Participant,
   type Participants,
 } from './build/participants.ts';
@@ -62,7 +63,7 @@ export function assumptionsOf(text: string, played: TextRun): Assumption[] {
   const { script, setup, scenario } = played;
   if (!setup || !scenario) return [];
   const context = { ...participantsOf(script), text, played, setup, scenario };
-  const topics = setup.holds
+  const topics = !setup.served
     ? [sessions, leases, holders, starts, faultTimes, servers, safeguards]
     : [
         restarts,
@@ -76,8 +77,7 @@ export function assumptionsOf(text: string, played: TextRun): Assumption[] {
         retryExtras,
         keyExpiry,
         breaker,
-        sessions,
-        servers,
+        ...(setup.holds ? [sessions, leases, holders, servers] : []),
         modelRules,
       ];
   return [clientVersion, ...topics, calm, wholeRun]
@@ -112,6 +112,7 @@ interface Inputs {
   registrar: { strategy: string };
   errand: { stopsOn: string };
   lockHolder: { stopsOn: string };
+  gate: { stopsOn: string };
   arrivals: { gapMs: number };
   retry: RetryPolicy;
   retryBudget: { budget: { windowMs?: number } };
@@ -266,9 +267,11 @@ function holders(context: Context): Found {
       lacking(context, using('everySession'), 'doesn’t wait for the old entry', 'wait for the old entry'),
     ];
   }
-  const silent = without(clients, 'stopWhen', 'goOn');
-  const inputIn = (machine: 'errand' | 'lockHolder') => inputOf(context, machine, silent[0]?.name);
-  const program = inputIn('errand') ?? inputIn('lockHolder');
+  const silent = without(clients, 'stopWhen', 'goOn').filter(
+    ({ actions }) => !setup.served || findAction(actions, 'take'),
+  );
+  const inputIn = (machine: 'errand' | 'lockHolder' | 'gate') => inputOf(context, machine, silent[0]?.name);
+  const program = inputIn('errand') ?? inputIn('lockHolder') ?? inputIn('gate');
   if (!program && faults.length > 0)
     return [lacking(context, silent, 'leads on when disconnected', 'stop when disconnected')];
   if (!program || setup.paths?.length === 0 || (faults.length === 0 && !setup.termMs)) return [];
@@ -312,7 +315,12 @@ function starts(context: Context): Found {
   const who = untimed.length > 1 ? 'they start' : `${typedName(untimed[0]!.name, context)} starts`;
   // A start of their own moves the end of the calls.
   if (setup.calling) return [unless(context, `${who} at ${when}`, 'a start that you set', written)];
-  return [{ says: `${setup.holds ? who : one} at ${when}`, text: isMany && !setup.sources ? undefined : written }];
+  return [
+    {
+      says: `${setup.served && !findInAny(clients, 'repeat') ? one : who} at ${when}`,
+      text: isMany && !setup.sources ? undefined : written,
+    },
+  ];
 }
 
 /** Before a breaker, callers have a rate even if the text gives none. */
@@ -391,7 +399,7 @@ function tries(context: Context): Found {
   const timeoutMs = inputOf(context, 'retry', patient[0]?.name)?.tryTimeoutMs;
   const after = timeoutMs && `after ${formatTime(timeoutMs)}`;
   // `try` would turn a text with a breaker into one about overload, whose callers go on for longer.
-  const isSayable = runKindOf(context) === 'overload' || !inputOf(context, 'breaker');
+  const isSayable = isOverload(context) || !inputOf(context, 'breaker');
   return [
     after
       ? about(context, patient, `gives up ${after}`, `give up ${after}`)
@@ -424,8 +432,7 @@ function waits(context: Context): Found {
   if (totalCalls === 2) return [about(context, retriers, says, `wait ${formatTime(baseMs)} between tries`)];
   const clause = `back off from ${formatTime(baseMs)}${windowCapMs ? ` to ${formatTime(windowCapMs)}` : ''}`;
   // `back off` makes it a text about overload, which calls for longer and draws other random failures.
-  const isSayable =
-    runKindOf(context) === 'overload' || !(context.setup.calling ?? findInAny(context.resources, 'fail'));
+  const isSayable = isOverload(context) || !(context.setup.calling ?? findInAny(context.resources, 'fail'));
   return [(isSayable ? about : lacking)(context, retriers, says, clause)];
 }
 
@@ -500,6 +507,13 @@ function modelRules({ clients, resources, played, faults, setup }: Context): Fou
     fails &&
       (findInAny(resources, 'last') ?? findInAny(resources, 'serve')) && { says: 'a failing call takes no time' },
     findInAny(resources, 'failNext')?.status !== undefined && { says: 'callers treat every status alike' },
+    isCallChain(clients) && resources.some(isBreaker) && { says: 'the breaker guards the last service' },
+    setup.holds && setup.calling && { says: 'each caller makes one call at a time' },
+    Object.values(setup.actors).some(({ wakesLast }) => wakesLast) &&
+      faults.some(({ fault }) => fault.type === 'pause') && {
+        says: 'a caller notices a freeze before its next try, as with Zootrope’s own client',
+      },
+    findInAny(clients, 'stopWhen') && { says: 'the service finishes a call whose caller has stopped' },
     isShared && resources.some(isBreaker) && { says: 'one breaker for all callers' },
     isShared && without(clients, 'cap', 'pace', 'budget').length === 0 && { says: 'the callers share their limits' },
     findInAny(resources, 'queue') && findInAny(clients, 'giveUp') && { says: 'abandoned calls stay in the queue' },

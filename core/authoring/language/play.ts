@@ -51,8 +51,10 @@ export function playScript(
 ): Played {
   const injected = timedFaultsOf(script);
   let idle = script.faults.filter(({ when }) => 'after' in when);
+  let drains = false;
   for (let wantedMs = leastMs; ;) {
     const plan = planOf(setup, injected, wantedMs);
+    if (drains) plan.endMs = limits.runMs;
     const scenario = scenarioOf(script, plan.setup, injected, plan.endMs);
     const run = runIn(traceOf(scenario), plan.setup);
     const next = nextFault?.(idle, run, plan.setup);
@@ -66,7 +68,9 @@ export function playScript(
     }
     const cut = cutOf(run, plan, injected);
     if (cut?.limit === 'time' && plan.endMs < limits.runMs) {
-      wantedMs = 2 * plan.endMs;
+      // Calls that still wait need more time, but no more calls.
+      if (plan.calls) drains = true;
+      else wantedMs = 2 * plan.endMs;
       continue;
     }
     if (wantedMs === 0 && isLateWriteDue(run, setup)) {
@@ -95,8 +99,9 @@ export function timedFaultsOf({ faults }: Script): TimedFault[] {
 }
 
 /** @returns a trace of this text, with the names and state descriptions that verdicts and figures need. */
-export function runIn(trace: Trace, { actors, naming }: Setup): RunView {
-  return viewOf(trace, wordsOf(actors), naming);
+export function runIn(trace: Trace, { actors, naming, reword }: Setup): RunView {
+  const words = wordsOf(actors);
+  return viewOf(trace, reword?.(words) ?? words, naming);
 }
 
 export const endOfFault = ({ scheduled, fromMs }: TimedFault): number => fromMs + (scheduled.fault.forMs ?? 0);
@@ -111,19 +116,20 @@ interface Plan {
 /** Without `restMs`, a run ends by itself when nothing is left to happen. */
 export function planOf(setup: Setup, injected: readonly TimedFault[], leastMs: number): Plan {
   const { calling, restMs, starts } = setup;
-  if (calling) {
-    const { forMs, neededMs, longestMs } = calling.planFor(injected);
-    const untilMs = Math.min(longestMs, Math.max(forMs, leastMs));
-    const limit = longestMs < limits.runMs - aftermathMs ? 'calls' : 'time';
-    return {
-      setup: { ...setup, actors: calling.until(untilMs), callsUntilMs: untilMs },
-      endMs: limits.runMs,
-      calls: { untilMs, neededMs, limit },
-    };
-  }
-  if (restMs === undefined) return { setup, endMs: limits.runMs };
-  const lastMs = Math.max(0, ...Object.values(starts), ...injected.map(endOfFault));
-  return { setup, endMs: Math.min(limits.runMs, Math.max(shortestMs, leastMs, lastMs + restMs + expiryMs(setup))) };
+  const endAfter = (busyMs: number): number => {
+    if (restMs === undefined) return limits.runMs;
+    const lastMs = Math.max(busyMs, ...Object.values(starts), ...injected.map(endOfFault));
+    return Math.min(limits.runMs, Math.max(shortestMs, leastMs, lastMs + restMs + expiryMs(setup)));
+  };
+  if (!calling) return { setup, endMs: endAfter(0) };
+  const { forMs, neededMs, longestMs } = calling.planFor(injected);
+  const untilMs = Math.min(longestMs, Math.max(forMs, leastMs));
+  const limit = longestMs < limits.runMs - aftermathMs ? 'calls' : 'time';
+  return {
+    setup: { ...setup, actors: calling.until(untilMs), callsUntilMs: untilMs },
+    endMs: endAfter(untilMs),
+    calls: { untilMs, neededMs, limit },
+  };
 }
 
 /** Leaders that write rarely may need another round: a replaced one has just written, but ahead of its successor. */
@@ -155,7 +161,7 @@ export function cutOf(run: RunView, { setup, calls }: Plan, injected: readonly T
   if (isQuiet(run)) return undefined;
   const settleMs = setup.progress?.settleMs ?? setup.restMs ?? 0;
   const faults = dueAfter(atMs - settleMs - expiryMs(setup) + 1);
-  const busy = setup.holds ? busyAt(run, setup) : unanswered(run, setup);
+  const busy = setup.served ? unanswered(run, setup) : busyAt(run, setup);
   return busy.length + faults.length > 0 ? { atMs, limit: 'time', busy, faults } : undefined;
 }
 

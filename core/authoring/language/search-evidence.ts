@@ -75,8 +75,8 @@ const atLine = (gap: Gap): Gap => ({ ...gap, says: `Line ${gap.line}: ${gap.says
 
 /** Without an expectation, a false belief is no harm, and clients that write nothing can do no other. */
 function whyNothingCounts(played: TextRun): Gap[] {
-  const { holds, written, paths = [] } = played.setup!;
-  if (apparentFailuresIn(played) || written || paths.length > 1) return [];
+  const { holds, written, served, paths = [] } = played.setup!;
+  if (apparentFailuresIn(played) || written || served || paths.length > 1) return [];
   if (holds !== 'lock' && holds !== 'election') return [];
   const claim = holds === 'lock' ? 'no false holder' : 'no false leader';
   const says = 'Nothing is written, so no fault can do harm.';

@@ -141,7 +141,7 @@ function sentenceOf(
 ): FaultSentence | undefined {
   if (first === 'news' || kind === 'delay') return undefined;
   if (kind === 'kill' && targets[0] === serviceAddress) return { type: 'crash', targets: ['the server'], forMs };
-  const nameOf = (who = '') => (isStruck(played, who) ? spellingOf(played, who, 'first') : undefined);
+  const nameOf = (who = '') => (isStruck(played, who, kind) ? spellingOf(played, who, 'first') : undefined);
   if (kind === 'pause' || kind === 'kill') {
     const name = nameOf(targets[0]);
     return name === undefined ? undefined : { type: kind, targets: [name], forMs };
@@ -149,17 +149,25 @@ function sentenceOf(
   // The other faults are between a client and its service. A called service that is cut off is no different from a frozen one.
   const { served = '', partitionable, names } = played.setup;
   const isService = (who: string) =>
-    who === participantOf(served) || (!names.includes(who) && (who.startsWith('server-') || who === serviceAddress));
+    (!partitionable && who === participantOf(served)) ||
+    (!names.includes(who) && (who.startsWith('server-') || who === serviceAddress));
   const who = targets.find((target) => !isService(target));
   const name = nameOf(who);
-  if (name === undefined || partitionable || !targets.some(isService)) return undefined;
+  if (name === undefined || (partitionable && !isHolder(played, who!)) || !targets.some(isService)) return undefined;
   if (kind === 'partition') return { type: kind, targets: [name], forMs };
   return { type: who === targets[0] ? 'loseRequest' : 'loseReply', targets: [name] };
 }
 
-/** In a run of calls, the faults strike those who are called. A caller that is dead or frozen fails its calls whatever the design. */
-function isStruck({ setup, script }: PlayedText, participant: string): boolean {
+const isHolder = ({ setup }: PlayedText, participant: string): boolean => `${participant}/lock` in setup.actors;
+
+/**
+ * In a run of calls, the faults strike those who are called, and those whose lock they can take away. A caller that is dead fails
+ * its calls whatever the design.
+ */
+function isStruck(played: PlayedText, participant: string, kind: Candidate['kind']): boolean {
+  const { setup, script } = played;
   if (!setup.partitionable) return setup.names.includes(participant);
+  if (isHolder(played, participant)) return kind !== 'kill';
   const actions = script.declarations.flatMap((declaration) => declaration.actions);
   return (
     participant === setup.served || actions.some((action) => action.does === 'call' && action.target === participant)

@@ -8,7 +8,7 @@
  */
 
 import { assign, setup } from 'xstate';
-import { planAction, types } from '../plan.ts';
+import { planAction, recording, types } from '../plan.ts';
 import { settled, type Call, type Cancel, type Settled, type LayerMessage, type Asking } from './layer.ts';
 
 interface LanesInput {
@@ -58,6 +58,8 @@ export const lanesMachine = setup({
 }).createMachine({
   id: 'lanes',
   context: ({ input }) => ({ taken: input.lanes.map(() => null), waiting: [], ...input }),
+  // A stack has a lane for every call, so only a single lane is a queue.
+  meta: recording<LanesContext>({ waiting: ({ lanes, waiting }) => (lanes.length === 1 ? waiting.length : undefined) }),
   initial: 'open',
   states: {
     open: {

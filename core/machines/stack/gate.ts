@@ -5,8 +5,11 @@
  *   * in any state  ╌╌call╌╌
  *   ● idle          ──call──────────────────────────────────────────────────────────────▶ waiting
  *     waiting       ──held──────────────────────────────────────────────────────────────▶ calling
- *                   ──failed────────────────────────────────────────────────────────────▶ idle
+ *                   ──failed [rejoins]──────────────────────────────────────────────────▶ rejoining
+ *                   ──failed [else]─────────────────────────────────────────────────────▶ idle
  *                   ──cancel [isOurs], after patience───────────────────────────────────▶ leaving
+ *     rejoining     ──cancel [isOurs]───────────────────────────────────────────────────▶ idle
+ *                   ──after rejoin──────────────────────────────────────────────────────▶ waiting
  *     calling       ──settled [isOurs], cancel [isOurs], doubted [stops], lost [stops]──▶ leaving
  *     leaving       ──held──────────────────────────────────────────────────────────────▶ leaving
  *                   ──released [hasNext], failed [hasNext]──────────────────────────────▶ waiting
@@ -14,11 +17,11 @@
  *                   ╌╌call, cancel╌╌
  *
  * It acquires the permit before the call and releases it afterwards, whatever the outcome. If the lock is doubted or
- * lost during a call, `goesOn` continues, possibly alongside another holder. `stops` cancels the call and reports that
- * it may have happened. After a timeout, it releases the permit if that still arrives.
+ * lost during a call, `stopsOn` decides. Either the call goes on, possibly alongside another holder, or the gate cancels
+ * it and reports that it may have happened. After a timeout, it releases the permit if that still arrives.
  *
  * Source: "When LLM Failures Weren't About Load, But Timing"; ZooKeeper recipes, "Locks"; kazoo states, SUSPENDED: what
- * is held must not be relied on.
+ * is held must not be relied on; Curator `LockInternals.attemptLock`, which starts again after an expiry.
  */
 
 import { assign, emit, setup } from 'xstate';
@@ -29,8 +32,10 @@ export interface GateInput {
   name: string;
   /** How long it waits for the permit. The call's own deadline applies if it is sooner. */
   acquireTimeoutMs: number;
-  /** What it does when the permit is doubted or lost in the middle of a call. */
-  onDoubt: 'goesOn' | 'stops';
+  /** The news of its permit that ends a call. A loss also ends one that stops on doubt. */
+  stopsOn: 'nothing' | 'loss' | 'doubt';
+  /** For a client that replaces an expired session: how long after losing its place in line it joins again. Otherwise the call fails. */
+  rejoinAfterMs?: number;
 }
 
 interface GateContext extends GateInput {
@@ -51,11 +56,13 @@ export const gateMachine = setup({
   types: types<GateInput, GateContext, GateEvent, GateEffect>(),
   delays: {
     patience: ({ context, event }) => Math.max(0, Math.min(context.acquireTimeoutMs, leftMs(context, event.nowMs))),
+    rejoin: ({ context }) => context.rejoinAfterMs!,
   },
   guards: {
+    rejoins: ({ context }) => context.rejoinAfterMs !== undefined,
     isOurs: ({ context, event }) => (event as Settled | Cancel).call === context.call?.call,
     isNext: ({ context, event }) => (event as Cancel).call === context.next?.call.call,
-    stops: ({ context }) => context.onDoubt === 'stops',
+    stops: ({ context: { stopsOn }, event }) => stopsOn === 'doubt' || (stopsOn === 'loss' && event.type === 'lost'),
     hasNext: ({ context }) => context.next !== null,
   },
   actions: {
@@ -95,10 +102,19 @@ export const gateMachine = setup({
       entry: 'acquire',
       on: {
         held: 'calling',
-        failed: { target: 'idle', actions: 'answerRefused' },
+        failed: [
+          { guard: 'rejoins', target: 'rejoining' },
+          { target: 'idle', actions: 'answerRefused' },
+        ],
         cancel: { guard: 'isOurs', target: 'leaving' },
       },
       after: { patience: { target: 'leaving', actions: 'answerLate' } },
+    },
+    rejoining: {
+      tags: 'waits',
+      description: 'waits for a new session',
+      on: { cancel: { guard: 'isOurs', target: 'idle' } },
+      after: { rejoin: 'waiting' },
     },
     calling: {
       tags: 'calls',

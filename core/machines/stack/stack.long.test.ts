@@ -186,9 +186,9 @@ describe('gate(retry(breaker(call))) in simulation, against a model under faults
 });
 
 test('a gate that stops, stops when its lock is doubted; one that goes on does not', () => {
-  const outcomes = (['stops', 'goesOn'] as const).map((onDoubt) => {
+  const outcomes = (['doubt', 'nothing'] as const).map((stopsOn) => {
     const actors = {
-      ...stack('ana', gate(endpointLayer('model'), { path: '/gate', sessionTimeoutMs: 4000, onDoubt })),
+      ...stack('ana', gate(endpointLayer('model'), { path: '/gate', sessionTimeoutMs: 4000, stopsOn })),
       model: { machine: modelMachine, input: { limit: 1, serviceMs: 5000 } },
     };
     const { records } = simulate({

@@ -1,9 +1,10 @@
 /**
- * A user who makes one call, and leaves if the answer takes too long.
+ * A user who makes one call, or several in turn, and leaves if the answer takes too long.
  *
  * Statechart:
  *   ● quiet     ──start────────────────────────────▶ waiting
- *     waiting   ──settled [isAnswer]───────────────▶ answered
+ *     waiting   ──settled [hasMore]────────────────▶ waiting
+ *               ──settled [isAnswer]───────────────▶ answered
  *               ──settled [else]───────────────────▶ failed
  *               ──after patience [cancels | else]──▶ gone
  *     answered
@@ -15,7 +16,7 @@
  * Source: Google's SRE book, "Addressing Cascading Failures", on work for clients that have given up.
  */
 
-import { emit, setup } from 'xstate';
+import { assign, emit, setup } from 'xstate';
 import type { Call, Cancel, Settled, Addressed } from '../calls/layer.ts';
 import { types } from '../plan.ts';
 
@@ -27,6 +28,14 @@ export interface AskerInput extends Addressed {
   cancels?: boolean;
   /** An idempotency key. */
   key?: string;
+  /** How many calls it makes, each when the one before has ended; 1 by default. */
+  calls?: number;
+}
+
+interface AskerContext extends AskerInput {
+  /** The number of its latest call. If that is kept on disk, a restarted process can't mistake an old call's answer for its own. */
+  made: number;
+  left: number;
 }
 
 type AskerEvent = { type: 'start' } | Settled;
@@ -34,33 +43,41 @@ type AskerEffect = Call | Cancel;
 
 /** Wires: call and cancel to the layer below. */
 export const askerMachine = setup({
-  types: types<AskerInput, AskerInput, AskerEvent, AskerEffect>(),
+  types: types<AskerInput, AskerContext, AskerEvent, AskerEffect>(),
   delays: { patience: ({ context }) => context.patienceMs },
   guards: {
     cancels: ({ context }) => context.cancels === true,
+    hasMore: ({ context }) => context.left > 0,
     isAnswer: ({ event }) => (event as Settled).outcome.type === 'succeeded',
   },
   actions: {
-    ask: emit(({ context: { name, payload, key } }) => ({
+    count: assign(({ context }) => ({ made: context.made + 1, left: context.left - 1 })),
+    ask: emit(({ context: { name, made, payload, key } }) => ({
       type: 'call',
-      call: `${name}#1`,
+      call: `${name}#${made}`,
       from: name,
       ...(payload !== undefined && { payload }),
       ...(key !== undefined && { key }),
     })),
-    takeBack: emit(({ context: { name } }) => ({ type: 'cancel', call: `${name}#1` })),
+    takeBack: emit(({ context: { name, made } }) => ({ type: 'cancel', call: `${name}#${made}` })),
   },
 }).createMachine({
   id: 'asker',
-  context: ({ input }) => input,
+  context: ({ input }) => ({ made: 0, left: input.calls ?? 1, ...input }),
   initial: 'quiet',
   states: {
     quiet: { tags: 'idle', description: 'hasn’t asked yet', on: { start: 'waiting' } },
     waiting: {
       tags: 'waits',
       description: 'waits for an answer',
-      entry: 'ask',
-      on: { settled: [{ guard: 'isAnswer', target: 'answered' }, { target: 'failed' }] },
+      entry: ['count', 'ask'],
+      on: {
+        settled: [
+          { guard: 'hasMore', target: 'waiting', reenter: true },
+          { guard: 'isAnswer', target: 'answered' },
+          { target: 'failed' },
+        ],
+      },
       after: { patience: [{ guard: 'cancels', target: 'gone', actions: 'takeBack' }, { target: 'gone' }] },
     },
     answered: { tags: 'done', description: 'has an answer' },

@@ -370,6 +370,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     triggers: {
       'settled [isAnswer]': 'the call succeeds',
       'settled > failed': 'the call fails',
+      'settled [hasMore]': 'the next call is due',
       'after patience': 'the time is up',
     },
   },

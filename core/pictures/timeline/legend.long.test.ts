@@ -45,7 +45,7 @@ test.each([
   ],
   [splitBrain.replace('2.5 s', '2.5 s, stop when disconnected'), ['has stopped leading', 'no leader']],
   ['shop registers /shop\n8 s: kill shop for 4 s', ['down for 4 s', 'Old session', 'running, but not listed']],
-  ['3 jobs take /gpu, work 6 s\n/gpu has 2 permits', ['2 of 2 permits in use', '1 of 2', 'waits for a permit']],
+  ['3 jobs take /gpu, work 6 s\n/gpu has 2 permits', ['2 of 2 permits: job-1 and job-2', 'waits for a permit']],
   [
     'web calls api, tries until answered, backs off from 1 s to 60 s\nkill api for 40 s',
     ['waits (16 s)', 'waits (32 s)', 'up again, but not tried for 23 s'],

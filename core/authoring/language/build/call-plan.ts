@@ -21,8 +21,9 @@ interface Change extends Pick<FaultSentence, 'forMs'> {
 }
 
 export interface CallPlan {
-  /** Between two calls of a caller. */
+  /** Between two calls of the slowest caller, and between two calls of anybody. */
   gapMs: number;
+  jointGapMs: number;
   /** When the last start, or the last change that has a time, is over. */
   lastMs: number;
   /** Calls must go on for this long, or the run is cut short. */
@@ -44,10 +45,12 @@ export function callPlanOf(participants: Participants, faults = writtenFaults(pa
   const breaker = findInAny(resources, 'open') ?? findInAny(resources, 'openAt');
   const periodic = clients.filter((client) => callGapMs(client, resources));
   if (periodic.length === 0) return undefined;
-  const gapMs = findInAny(periodic, 'call')?.everyMs ?? 1000;
+  const gapsMs = periodic.map((client) => callGapMs(client, resources)!);
+  const gapMs = Math.max(...gapsMs);
+  const jointGapMs = gapMs / gapsMs.reduce((calls, ownMs) => calls + gapMs / ownMs, 0);
   const changes = [
     ...faults.map(({ fault: { forMs }, fromMs }) => ({ fromMs, forMs })),
-    ...resources.flatMap((resource) => changesOf(resource, gapMs / periodic.length)),
+    ...resources.flatMap((resource) => changesOf(resource, jointGapMs)),
   ];
   const startMs = Math.max(
     ...clients.map(({ atMs = 0, actions }) => atMs + (findAction(actions, 'call')?.withinMs ?? 0)),
@@ -58,12 +61,12 @@ export function callPlanOf(participants: Participants, faults = writtenFaults(pa
   const trials = breaker ? Math.max(10, findInAny(resources, 'probe')?.count ?? 0) : 0;
   const recoveredMs = lastMs + openMs + Math.max(aftermathMs, (trials + 1) * gapMs + 1000);
   const lastingMs = changes.filter(({ forMs }) => forMs === undefined).map(({ fromMs }) => Math.max(startMs, fromMs));
-  const noticedMs = Math.max(-Infinity, ...lastingMs) + noticingMs(participants, gapMs / periodic.length);
+  const noticedMs = Math.max(-Infinity, ...lastingMs) + noticingMs(participants, jointGapMs);
   const neededMs = Math.max(recoveredMs, noticedMs + aftermathMs);
   const watchedMs = isOverload(participants) ? lastMs + openMs + overloadDefaults.watchMs : 0;
   const wantedMs = Math.max(startMs + 60_000, watchedMs, neededMs, recoveredMs + openMs);
-  const longestMs = Math.min(limits.runMs - aftermathMs, affordableMs(participants, gapMs / periodic.length));
-  return { gapMs, lastMs, neededMs, wantedMs, longestMs, forMs: Math.min(wantedMs, longestMs) };
+  const longestMs = Math.min(limits.runMs - aftermathMs, affordableMs(participants, jointGapMs));
+  return { gapMs, jointGapMs, lastMs, neededMs, wantedMs, longestMs, forMs: Math.min(wantedMs, longestMs) };
 }
 
 function writtenFaults({ faults }: Participants): readonly { fault: FaultSentence; fromMs: number }[] {

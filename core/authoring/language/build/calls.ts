@@ -27,6 +27,7 @@ import {
   type Participants,
 } from './participants.ts';
 import { callPlanOf } from './call-plan.ts';
+import { checkCallReferences } from './check-calls.ts';
 import { withNetworkHops } from './network-hops.ts';
 import { forCallers } from './picture/for-callers.ts';
 import { healthCues, outageTypes, serviceStatesFor } from './service-outages.ts';
@@ -227,6 +228,7 @@ export function calledService(target: string, resources: readonly Participant[])
   const setup: Omit<BuiltSetup, 'actors' | 'starts' | 'lanes'> = {
     served: 'service',
     retouch: forCallers,
+    check: checkCallReferences,
     cues: [
       ...latencyCues(declarations),
       ...serviceChanges(declarations, 'fail', (action) => ({

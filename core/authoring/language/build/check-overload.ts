@@ -1,15 +1,13 @@
 /** Refuses what a text about overload can't simulate, or would ignore. */
 import { typedName } from '../parse/spellings.ts';
 import { canInject } from '../../../simulator/scenario/faults.ts';
-import type { Action } from '../parse/actions.ts';
+import { phraseOf, type Action } from '../parse/actions.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import { limits, runTooLong } from '../parse/limits.ts';
 import type { ScheduledFault, Script } from '../parse/script.ts';
-import { serviceOf } from '../parse/services.ts';
 import { formatTime } from '../parse/tokens.ts';
 import { overloadDefaults } from './overload-defaults.ts';
 import {
-  allActions,
   callChain,
   calleeOf,
   callGapMs,
@@ -17,6 +15,8 @@ import {
   findInAny,
   firstCallers,
   isBreaker,
+  lockPaths,
+  permitsOf,
   type Participant,
   type Participants,
 } from './participants.ts';
@@ -42,22 +42,29 @@ export function checkOverload(script: Script, participants: Participants): Diagn
 const hasAny = (actions: readonly Action[], ...verbs: Action['does'][]) =>
   actions.some(({ does }) => verbs.includes(does));
 
-function lockProblem(client: Participant, { clients, resources, settings }: Participants): string | undefined {
+function lockProblem(client: Participant, { clients, resources }: Participants): string | undefined {
   const { actions } = client;
   const take = findAction(actions, 'take');
-  if (!take) return undefined;
-  if (actions[0] !== take || actions[1]?.does !== 'call')
-    return 'A call under a lock begins as in “ana takes /lock, calls the model”';
-  if (take.leaseMs !== undefined || serviceOf(settings) || settings.client)
-    return 'A lock around a call runs only on ZooKeeper, without a TTL or a named client';
-  if (callGapMs(client, resources) === undefined && firstCallers(clients).includes(client)) return undefined;
-  return 'A lock goes around a single call. For many calls, write “keeps to 5 calls at a time”';
+  const example = '“ana takes /lock, calls the model”';
+  const ofLock = actions.find(({ does }) => ['stopWhen', 'goOn', 'stay', 'renew'].includes(does));
+  if (!take)
+    return ofLock && `“${phraseOf(ofLock)}” is about a lock, and this caller takes none. Begin as in ${example}`;
+  if (actions[0] !== take) return `The lock comes before the call, as in ${example}`;
+  if (!firstCallers(clients).includes(client))
+    return 'A service in a chain handles many calls at once, and a client holds one permit. To limit it, write “keeps to 5 calls at a time”';
+  const [path, another] = lockPaths(clients);
+  if (another !== undefined && lockPaths([client]).some((own) => own !== path))
+    return `Callers that take different locks don’t limit each other. Let all of them take ${path}, and write “${path} has 2 permits”`;
+  const holders = clients.filter((other) => hasAny(other.actions, 'take')).length;
+  const permits = permitsOf(take.path, resources);
+  return callGapMs(client, resources) !== undefined && permits > holders
+    ? `A caller holds one permit at a time, so these callers can’t use all ${permits}. Name more callers, or write “keeps to ${permits} calls at a time” in place of the lock`
+    : undefined;
 }
 
 function retryProblem({ actions }: Participant): string | undefined {
   if (hasAny(actions, 'wait', 'backOff', 'jitter', 'budget', 'retryAfter') && !hasAny(actions, 'try'))
     return 'That needs retries: add “tries 3 times”';
-  if (hasAny(actions, 'wait') && hasAny(actions, 'backOff')) return 'Give either a fixed wait or a backoff, not both';
   if (findAction(actions, 'giveUp')?.ms === 0) return 'A timeout must be longer than 0 s';
   const waitMs = findAction(actions, 'wait')?.ms ?? findAction(actions, 'backOff')?.ms ?? Infinity;
   const spins = (findAction(actions, 'try')?.times ?? 1) > limits.tries && waitMs < limits.periodMs;
@@ -69,24 +76,31 @@ function callProblem(client: Participant, { clients, resources, spellings }: Par
   const callers = firstCallers(clients);
   const { withinMs } = findAction(actions, 'call')!;
   if (hasAny(actions, 'serve', 'queue', 'allow', 'last', 'fail', 'failNext'))
-    return `Only the last service can have a limit, take time or fail, and ${typedName(name, { spellings })} calls another`;
+    return `Only the last service can have a limit, take time or fail, and ${typedName(name, { spellings })} calls another. To limit its calls, write “keeps to 5 calls at a time”, and to hold it up, pause it`;
   const callsLayer = clients.some((other) => other.name === calleeOf(client));
   if (callsLayer && hasAny(actions, 'giveUp') && findAction(actions, 'try')?.times === Infinity)
-    return 'In a chain, only the last caller can both give up and try until answered';
+    return 'The next in the chain goes on with every try that times out, so they would pile up without end. Give a number, as in “tries 3 times”';
   if (!callers.includes(client))
-    return withinMs === undefined ? undefined : `${typedName(name, { spellings })} calls whenever it is called`;
+    return withinMs === undefined && !hasAny(actions, 'repeat')
+      ? undefined
+      : `${typedName(name, { spellings })} calls whenever it is called`;
   if (clients.find((other) => other.name === name) !== client)
     return `${typedName(name, { spellings })} already has a line`;
   if (atMs + (withinMs ?? 0) > limits.runMs) return runTooLong;
-  const policyOf = (caller: Participant) =>
-    caller.actions
-      .map((action) => JSON.stringify(action.does === 'call' ? action.target : action))
-      .sort()
-      .join();
-  if (policyOf(client) !== policyOf(callers[0]!)) return 'Callers can differ only in when they call';
-  const [firstGapMs] = callers.flatMap((caller) => callGapMs(caller, resources) ?? []);
-  const isSameRate = (callGapMs(client, resources) ?? firstGapMs) === firstGapMs;
-  return isSameRate ? undefined : 'All callers with a rate must have the same one';
+  if (hasAny(actions, 'repeat') && findAction(actions, 'call')!.everyMs !== undefined)
+    return 'A caller with a rate keeps calling anyway, so leave out either the rate or “repeat”';
+  if (calleeOf(client) !== calleeOf(callers[0]!))
+    return `A scenario follows the calls to one service, here ${typedName(calleeOf(callers[0]!)!, { spellings })}. Give these calls a scenario of their own`;
+  const isShared = resources.some(isBreaker) || hasAny(actions, 'cap', 'pace');
+  const shared: Action['does'][] = isShared ? ['budget', 'cap', 'pace', 'giveUp'] : ['budget', 'cap', 'pace'];
+  const differing = shared.find(
+    (does) => JSON.stringify(findAction(actions, does)) !== JSON.stringify(findAction(callers[0]!.actions, does)),
+  );
+  if (differing === undefined) return undefined;
+  const phrase = phraseOf(findInAny([client, callers[0]!], differing)!);
+  return differing === 'giveUp'
+    ? `The callers share a breaker or a limit, which applies their timeout, so give all of them the same “${phrase}”`
+    : `The callers share one such limit, so give all of them the same “${phrase}”`;
 }
 
 function resourceProblem(resource: Participant, { clients, resources, spellings }: Participants): string | undefined {
@@ -98,31 +112,27 @@ function resourceProblem(resource: Participant, { clients, resources, spellings 
     return 'A queue needs a capacity: add “serves 5 calls at a time”';
   if (hasAny(actions, 'bucket') && !hasAny(actions, 'allow'))
     return 'A token bucket needs a rate limit: add “allows 5 calls a second”';
-  if (isBreaker(resource) && resources.find(isBreaker) !== resource) return 'A scenario has one breaker';
+  if (isBreaker(resource) && resources.find(isBreaker) !== resource)
+    return 'A scenario has one breaker, which all callers share. For a breaker in each, write a design';
   const withPermits = resources.filter((other) => hasAny(other.actions, 'permit'));
   return withPermits.indexOf(resource) > 0 ? 'The same thing is said twice' : undefined;
 }
 
-function faultProblem(
-  { fault }: ScheduledFault,
-  { clients, resources, names, spellings }: Participants,
-): string | undefined {
+function faultProblem({ fault }: ScheduledFault, { clients, resources, spellings }: Participants): string | undefined {
   const { type, targets, forMs = Infinity } = fault;
   if (canInject('simulator', type, 'message')) return undefined;
-  const chain = callChain(clients);
-  const target = calleeOf(chain.at(-1)!)!;
+  const target = calleeOf(callChain(clients).at(-1)!)!;
   if (targets.includes(target) && targets.length > 1)
     return `A fault of ${typedName(target, { spellings })} needs its own line`;
   if (targets.includes(target)) {
     const longestMs = type === 'kill' ? shortestKillMs(resources) : 0;
     return forMs < longestMs
-      ? `A service with a capacity stays down for at least as long as a call takes, here ${formatTime(longestMs)}`
+      ? `A service with a capacity stays down for at least as long as a call takes, here ${formatTime(longestMs)}, because its workers can’t be interrupted. Kill it for that long, or pause it`
       : undefined;
   }
-  if (!targets.some((name) => names.includes(name) || name === 'breaker')) return undefined;
-  if (chain.length > 1 || resources.some(isBreaker) || hasAny(allActions(clients), 'budget', 'pace', 'cap'))
-    return `With a chain, a breaker, a retry budget or “keep to”, a fault can only strike ${typedName(target, { spellings })}`;
-  return type === 'kill' && forMs < Infinity ? 'A killed caller can’t come back here: leave out “for …”' : undefined;
+  return targets.includes('breaker')
+    ? `The breaker is code that the callers run, and no process of its own. Aim the fault at a caller, or at ${typedName(target, { spellings })}`
+    : undefined;
 }
 
 /** Limitation: a worker can't be stopped in the middle of a call, so it would still be busy after an earlier restart. */

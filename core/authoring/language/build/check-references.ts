@@ -5,7 +5,7 @@ import { formatList } from '../../../text/sentence.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import type { Counter, ScriptEvent } from '../parse/events.ts';
 import { roles } from '../parse/faults.ts';
-import { eventsIn, type Expectation, type ScheduledFault, type Script } from '../parse/script.ts';
+import { eventsIn, type ScheduledFault, type Script } from '../parse/script.ts';
 import { hostNamed, serviceOf } from '../parse/services.ts';
 import { topics, type Topic } from './participants.ts';
 import { messageEnds, type Setup } from './setup.ts';
@@ -44,7 +44,6 @@ export function checkReferences(script: Script, setup: Setup, topic: Topic): Dia
       const observed = [...counter, ...eventsIn(statement).map(({ does }) => does)];
       return observed.flatMap((what) => checkPossible(statement.line, what, setup, topic) ?? []);
     }),
-    ...(topic === 'call' ? statements.flatMap((statement) => checkCallEvents(statement, setup) ?? []) : []),
     ...misplaced.map((line) => diagnosticAt(line, 'inapplicable', 'This run has no ZooKeeper sessions')),
   ];
 }
@@ -88,33 +87,9 @@ function checkEvent(source: SourceLine, event: ScriptEvent, scope: Scope): Diagn
   return diagnosticAt(line, 'unknown-name', `There is no ${path} here; this scenario has ${locks}`);
 }
 
-function checkCallEvents(statement: ScheduledFault | Expectation, setup: Setup): Diagnostic | undefined {
-  const { names, starts, partitionable = '', calling } = setup;
-  const inapplicable = (message: string) => diagnosticAt(statement.line, 'inapplicable', message);
-  const isAlways = 'claim' in statement && 'how' in statement.claim && statement.claim.how === 'always';
-  for (const { who, does, count, isState } of eventsIn(statement)) {
-    const isCaller = Object.hasOwn(starts, who);
-    if ((does === 'wait' || does === 'throttle') && !isCaller && (names.includes(who) || who === 'nobody'))
-      return inapplicable(
-        `That can be said only of a first caller, such as ${typedName(Object.keys(starts)[0]!, setup)}`,
-      );
-    if (count ? isState && count.least < Infinity : who === 'somebody' && isAlways)
-      return inapplicable('With “always” or “never”, name one caller, “everybody” or “nobody”');
-    if (does !== 'recover') continue;
-    if ('when' in statement)
-      return inapplicable('A fault can’t wait for a recovery, which shows only at the end of the run');
-    if (!names.includes(who) || isCaller || who === 'breaker')
-      return inapplicable(
-        `Only a service recovers, as in “expect ${typedName(partitionable, setup)} recovers before 40 s”`,
-      );
-    if (!calling) return inapplicable('A recovery needs calls that go on, as in “web calls payments 2 times a second”');
-  }
-  return undefined;
-}
-
 function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undefined {
   const { setup, servers, service } = scope;
-  const { names, faultTypes, partitionable } = setup;
+  const { names, faultTypes } = setup;
   const { type, targets } = scheduled.fault;
   if (canInject('simulator', type, 'message')) return checkMessageFault(scheduled, scope);
   const isServiceFault = canInject('simulator', type, 'service');
@@ -128,17 +103,18 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
   if (unknown) return unknown;
   const invalid = (message: string) => diagnosticAt(scheduled.line, 'invalid-fault', message);
   const list = (types: Setup['faultTypes']) => formatList(types.map((kind) => faultKinds[kind].name));
-  if (type === 'partition' && partitionable !== undefined && targets.some((name) => name !== partitionable))
-    return invalid(`Only ${typedName(partitionable, setup)} can be partitioned here, which cuts off all its callers`);
+  if (type === 'hang' && setup.holds === 'lock' && !faultTypes.includes(type))
+    return invalid('Only “work” under a single lock can hang. You can pause a client, or a service that it calls');
   if (!faultTypes.includes(type))
-    return invalid(`The faults for this run are ${list([...faultTypes, 'drop', 'delay'])}${serviceChanges(setup)}`);
+    return invalid(`The faults for this run are ${list([...faultTypes, 'drop', 'delay'])}`);
   if (isServiceFault && !serviceTarget) return invalid(`${typedName(targets[0]!, setup)} isn’t a server`);
   const { needsServers } = faultKinds[type];
   if (needsServers === 'several' && servers.length === 1) return invalid('That needs “3 servers”');
   const hitsServer = serviceTarget !== undefined || targets.some((name) => servers.includes(name));
   if (hitsServer && !isServiceFault && !canInject('simulator', type, 'server'))
     return invalid(`The faults for a server are ${list(injectableKinds('simulator', 'server'))}`);
-  if (needsServers === 'one' && servers.length > 1) return invalid('That doesn’t work with several servers yet');
+  if (needsServers === 'one' && servers.length > 1)
+    return invalid('With several servers, say which one, as in “drop the next message from server-1 to ana”');
   return undefined;
 }
 
@@ -155,13 +131,6 @@ function checkTarget(scheduled: ScheduledFault, name: string, scope: Scope): Dia
   const fault = text.replace(/^.*: /, '').replace(/(?:the )?(?:leader|holder)\b/i, roles.actor);
   const message = `An event has to say who that is, as in “1 s after somebody ${event}: ${fault}”`;
   return diagnosticAt(line, 'unknown-name', message);
-}
-
-/** To an author, a service that is slow or fails is a fault too. */
-function serviceChanges(setup: Setup): string {
-  if (setup.partitionable === undefined) return '';
-  const service = typedName(setup.partitionable, setup);
-  return `. A service can also be slow or fail, as in “${service} takes 3 s” or “${service} fails the next call”`;
 }
 
 /** Every kind of run has these. */
@@ -210,6 +179,7 @@ const observables: Readonly<Record<Topic, readonly Observable[]>> = {
     'failedCall',
     'refusedCall',
     'throttledCall',
+    'strayCall',
     'throttle',
     'wait',
     'recover',
@@ -217,7 +187,7 @@ const observables: Readonly<Record<Topic, readonly Observable[]>> = {
   pay: ['charge', 'succeed', 'giveUp', 'call'],
 };
 
-const topicExamples: Readonly<Record<Topic, string>> = {
+export const topicExamples: Readonly<Record<Topic, string>> = {
   take: 'ana takes /lock',
   stand: 'ana and bo stand for leader',
   register: 'ana registers /services/ana',
@@ -235,7 +205,11 @@ function checkPossible(line: number, what: Observable, setup: Setup, topic: Topi
   const inapplicable = (message: string) => diagnosticAt(line, 'inapplicable', message);
   // Somebody's own code makes a payment as it makes any call.
   const isInTopic =
-    observables[topic].includes(what) || (setup.sources && ['failedCall', 'throttledCall', 'wait'].includes(what));
+    observables[topic].includes(what) ||
+    (setup.sources && ['failedCall', 'throttledCall', 'wait'].includes(what)) ||
+    (setup.holds === 'lock' && observables.take.includes(what));
+  if (/write|refuse$|update/i.test(what) && isInTopic && setup.served)
+    return inapplicable('Callers write nothing, but you can “expect no call without the lock”');
   if (/write|refuse$/i.test(what) && isInTopic && !setup.written)
     return inapplicable('Nothing is written here: add “write the report” to what the clients do');
   if ((what === 'lateWrite' || what === 'strayWrite') && setup.isGuarded === false)
@@ -246,10 +220,6 @@ function checkPossible(line: number, what: Observable, setup: Setup, topic: Topi
     );
   if (setup.paths?.length === 0 && ['hold', 'letGo', 'lose', 'falseHolder', 'deadlock'].includes(what))
     return inapplicable('There is no lock here');
-  if (setup.sources && topic === 'call' && !isInTopic)
-    return inapplicable(
-      'This scenario is about calls: expect something like “no throttled call” or “nobody waits longer than 5 s”',
-    );
   if (topic === 'stand' && ['worker', 'holder', 'falseHolder'].includes(what))
     return inapplicable('This scenario is about an election: write “expect no false leader”');
   const itsTopic = topics.find((other) => observables[other].includes(what))!;

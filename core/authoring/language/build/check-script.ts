@@ -6,21 +6,22 @@ import type { Script } from '../parse/script.ts';
 import { hostOfClient, serviceOf } from '../parse/services.ts';
 import { checkSessionBounds } from '../parse/settings.ts';
 import { limits, runTooLong, tooManyParticipants } from '../parse/limits.ts';
-import { checkReferences, needsTopic } from './check-references.ts';
+import { checkReferences, needsTopic, topicExamples } from './check-references.ts';
 import {
   allActions,
-  callChain,
   exceedsKazoo,
   findAction,
   findInAny,
   firstCallers,
   isBreaker,
-  isCallChain,
   isOverload,
+  lockOptions,
   lockPaths,
   effortOf,
   participantsOf,
+  pathOf,
   topicOf,
+  topics,
   rolesByPlace,
   roundsOf,
   triesInRun,
@@ -35,7 +36,7 @@ export const exampleDeclaration = 'ana and bo take /lock, work 5 s, write the re
 /** Passed in, so that a page loads each only for a text that needs it. */
 interface CallChecks {
   checkOverload?: (script: Script, participants: Participants) => Diagnostic[];
-  checkCallRate?: (participants: Participants) => Diagnostic[];
+  checkCalls?: (script: Script, participants: Participants) => Diagnostic[];
 }
 
 /**
@@ -45,7 +46,7 @@ interface CallChecks {
 export function checkScript(
   script: Script,
   build: SetupBuilder,
-  { checkOverload, checkCallRate }: CallChecks,
+  { checkOverload, checkCalls }: CallChecks,
 ): { setup?: Setup; diagnostics: Diagnostic[] } {
   const participants = participantsOf(script);
   const { clients, resources, names, written } = participants;
@@ -54,14 +55,16 @@ export function checkScript(
     return { diagnostics: [diagnosticAt(resources[0]?.line ?? 1, 'no-participants', message)] };
   }
   const topic = topicOf(clients[0])!;
+  const isLocked = topic === 'take' || (topic === 'call' && lockPaths(clients).length > 0);
   const diagnostics = firstOfEachLine([
     ...(isOverload(participants) ? checkOverload!(script, participants) : []),
-    ...checkHost(script, topic),
-    ...checkClients(script, participants, topic),
+    ...checkHost(script, isLocked || topic === 'stand'),
+    ...clients.flatMap((client, at) => checkClient(client, clients.slice(0, at), topic, script) ?? []),
+    ...(isLocked ? checkLocks(script, participants) : []),
     ...resources.flatMap((resource) => checkResource(resource, participants, topic, script) ?? []),
     ...checkLimits(script, participants),
-    ...(findInAny(clients, 'call') ? checkCallRate!(participants) : []),
-    ...checkSettings(script, participants, topic),
+    ...(findInAny(clients, 'call') ? checkCalls!(script, participants) : []),
+    ...checkSettings(script, participants, isLocked),
   ]);
   if (diagnostics.length > 0) return { diagnostics };
   const built = build(participants);
@@ -80,7 +83,7 @@ export function checkScript(
     ...(written !== undefined && { written: { address: 'resource', name: written } }),
     ...built,
   };
-  const mismatches = [...(setup.check?.(script) ?? []), ...checkReferences(script, setup, topic)];
+  const mismatches = [...(setup.check?.(script, setup) ?? []), ...checkReferences(script, setup, topic)];
   return { setup, diagnostics: firstOfEachLine(mismatches) };
 }
 
@@ -97,14 +100,26 @@ const lockSteps: readonly Verb[] = ['take', 'letGo', 'read', 'work', 'write'];
 const rules: Record<Topic, { noun: string; actions: readonly Verb[]; properties: readonly Verb[] }> = {
   take: {
     noun: 'a lock',
-    actions: [...lockSteps, 'giveUp', 'stopWhen', 'goOn', 'repeat', 'stay', 'renew'],
+    actions: [...lockSteps, 'giveUp', ...lockOptions],
     properties: ['permit', 'check'],
   },
   stand: { noun: 'an election', actions: ['write', 'stepDown', 'stopWhen', 'goOn'], properties: ['check'] },
   register: { noun: 'a registration', actions: ['waitForOld'], properties: [] },
   call: {
     noun: 'calls',
-    actions: ['take', 'giveUp', 'try', 'wait', 'backOff', 'jitter', 'budget', 'retryAfter', 'cap', 'pace'],
+    actions: [
+      'take',
+      ...lockOptions,
+      'giveUp',
+      'try',
+      'wait',
+      'backOff',
+      'jitter',
+      'budget',
+      'retryAfter',
+      'cap',
+      'pace',
+    ],
     properties: [
       'last',
       'fail',
@@ -120,41 +135,40 @@ const rules: Record<Topic, { noun: string; actions: readonly Verb[]; properties:
       'permit',
     ],
   },
-  pay: { noun: 'a payment', actions: ['giveUp', 'try', 'wait', 'useKey'], properties: ['last', 'keepKeys'] },
+  pay: {
+    noun: 'a payment',
+    actions: ['giveUp', 'try', 'wait', 'backOff', 'jitter', 'useKey'],
+    properties: ['last', 'keepKeys'],
+  },
 };
 
-function checkHost({ settings, lines }: Script, topic: Topic): Diagnostic[] {
+function checkHost({ settings, lines }: Script, canMove: boolean): Diagnostic[] {
   const { on, client } = settings;
   const [service, clientHost] = [serviceOf(settings), hostOfClient(client)];
   if (on && clientHost && clientHost !== on)
     return [diagnosticAt(lines.client!, 'unsupported', `${client} is a client of ${clientHost}, not of ${on}`)];
-  if (!service || topic === 'take' || topic === 'stand') return [];
-  return [diagnosticAt(lines.on ?? lines.client!, 'unsupported', `Only locks and elections run on ${service}`)];
+  if (!service || canMove) return [];
+  return [
+    diagnosticAt(
+      lines.on ?? lines.client!,
+      'unsupported',
+      `Only locks and elections run on ${service}, so leave that out`,
+    ),
+  ];
 }
 
-function checkSettings({ settings, lines }: Script, participants: Participants, topic: Topic): Diagnostic[] {
+function checkSettings({ settings, lines }: Script, participants: Participants, isLocked: boolean): Diagnostic[] {
   const diagnostics = serviceOf(settings) ? [] : checkSessionBounds(settings, lines);
-  if (settings.ttlMs !== undefined && topic !== 'take' && !serviceOf(settings)) {
-    const message = 'Only a lock has a TTL; here it is the session that expires, as in “session timeout 10 s”';
+  if (settings.ttlMs !== undefined && !isLocked && !serviceOf(settings)) {
+    const message = 'Only a lock has a TTL. An election or a registration has a session, as in “session timeout 10 s”';
     diagnostics.push(diagnosticAt(lines.ttlMs!, 'invalid-setting', message));
   }
   if (settings.client === 'kazoo' && exceedsKazoo(participants)) {
-    const message = 'kazoo’s locks have no tokens and no permits, and don’t report a lost connection';
+    const message =
+      'kazoo’s locks have no tokens and no permits, and don’t report a lost connection. Write “client curator”, or name no client';
     diagnostics.push(diagnosticAt(lines.client!, 'invalid-setting', message));
   }
   return diagnostics;
-}
-
-function checkClients(script: Script, participants: Participants, topic: Topic): Diagnostic[] {
-  // `checkOverload` compares the other first callers with the first.
-  const isCompared = isOverload(participants) && participants.clients.every((client) => topicOf(client) === 'call');
-  const alike = isCompared ? firstCallers(participants.clients).slice(1) : [];
-  const clients = participants.clients.filter((client) => !alike.includes(client));
-  if (topic === 'call' && isCallChain(clients)) return checkCallChain(script, { ...participants, clients });
-  return [
-    ...clients.flatMap((client, at) => checkClient(client, clients.slice(0, at), topic, script) ?? []),
-    ...(topic === 'take' ? checkLocks(script, participants) : []),
-  ];
 }
 
 function checkClient(
@@ -183,8 +197,7 @@ function checkClient(
       `This scenario is about ${noun}, and two topics can’t be simulated together. Write a scenario for each`,
     );
   }
-  if (stray)
-    return stray.does === 'useKey' ? needsTopic(line, 'pay') : invalid(`“${phraseOf(stray)}” doesn’t go with ${noun}`);
+  if (stray) return stray.does === 'useKey' ? needsTopic(line, 'pay') : invalid(whyStray(stray, topic));
   if (topic !== 'take' && !isLockedCall && actions[0]!.does !== topic)
     return invalid(`${capitalize(noun)} must come first`);
   const options = topic === 'take' ? actions.filter(({ does }) => !lockSteps.includes(does)) : actions;
@@ -193,6 +206,17 @@ function checkClient(
     return diagnosticAt(line, 'limit', `At most ${limits.registrations} clients can register`);
   const conflict = findConflict(client, earlier, topic, script);
   return conflict === undefined ? undefined : invalid(conflict);
+}
+
+/** Says what an action is about, if this topic doesn't have it. */
+function whyStray(action: Action, topic: Topic): string {
+  const { does } = action;
+  const refusal = `“${phraseOf(action)}” doesn’t go with ${rules[topic].noun}`;
+  if (topic === 'call' && lockSteps.includes(does))
+    return `${refusal}, because the call is a caller’s whole job. For a job with steps, write “work 5 s” in place of the call`;
+  const its = [topic, ...topics].find((other) => [...rules[other].actions, ...rules[other].properties].includes(does))!;
+  if (its === topic) return `“${phraseOf(action)}” can’t be said of this participant`;
+  return `${refusal}. It is about ${rules[its].noun}, in a scenario that begins like “${topicExamples[its]}”`;
 }
 
 const hasDuplicates = (actions: readonly Action[]) => new Set(actions.map(({ does }) => does)).size < actions.length;
@@ -211,53 +235,28 @@ function findConflict(
   const takes = [...allActions(earlier), ...actions].filter((action) => action.does === 'take');
   const leaseMs = findAction(actions, 'take')?.leaseMs;
   if (takes.some((take) => take.leaseMs !== takes[0]!.leaseMs))
-    return 'All clients must take the lock with the same TTL';
+    return 'All clients must take the lock with the same TTL, which the line “ttl 10 s” gives them';
   if (!service && leaseMs === undefined && findAction(actions, 'renew'))
     return 'A ZooKeeper lock lasts as long as its holder’s session; only a lock with a TTL is renewed';
   if (!service && leaseMs !== undefined && findAction(actions, 'stay'))
-    return '“stay connected” doesn’t go with a lock that has a TTL';
+    return 'A lock with a TTL has no session to keep, so leave out “stay connected”';
   if (things.some((what) => what !== things[0])) {
     const verbs = findInAny([...earlier, { actions }], 'read') ? 'read and write' : 'write';
-    return `All clients must ${verbs} the same thing, here ${typedStore(things[0]!, script)}`;
+    return `All clients must ${verbs} the same thing, here ${typedStore(things[0]!, script)}. Give another store a scenario of its own`;
   }
   if (topic === 'take' && actions.some((action) => action.does === 'write' && action.everyMs))
     return `Under a lock, give the number of writes: write ${typedStore(things[0]!, script)} 3 times`;
   if (topic === 'stand' && write && !write.everyMs)
     return `How often? For example: write ${typedStore(write.what, script)} every 2 s`;
-  if (first && topic === 'call' && JSON.stringify(first.actions) !== JSON.stringify(actions))
-    return 'All callers must call in the same way';
+  if (findAction(actions, 'wait') && findAction(actions, 'backOff'))
+    return 'Give either a fixed wait or a backoff, not both';
   if (topic === 'pay' && findAction(actions, 'try')?.times === Infinity)
     return 'A payment needs a number of tries, as in “tries 3 times”';
-  if (first && topic === 'pay' && !script.isOwnCode) return 'Only one client can pay';
-  return topic === 'register' && atMs !== undefined ? 'A registration starts when the run does' : undefined;
-}
-
-function checkCallChain(script: Script, { clients, resources }: Participants): Diagnostic[] {
-  const chain = callChain(clients);
-  const invalid = ({ line }: Participant, message: string) => diagnosticAt(line, 'invalid-action', message);
-  if (chain.length === 0) return [invalid(clients[0]!, 'These calls form a cycle. Who begins?')];
-  // Limitation: a layer has no way to tell its callers that it is down.
-  const kills = script.faults.filter(
-    ({ fault }) => fault.type === 'kill' && chain.some(({ name }) => fault.targets.includes(name)),
-  );
-  const outside = clients.filter((client) => !chain.includes(client));
-  const periodic = chain
-    .slice(1)
-    .filter(({ actions, atMs }) => (findAction(actions, 'call')?.everyMs ?? atMs) !== undefined);
-  const breaker = resources.find(isBreaker);
-  const tooDeep = chain.length > limits.layers ? [chain.at(-1)!] : [];
-  return [
-    ...clients.flatMap((client) => checkClient(client, [], 'call', script) ?? []),
-    ...outside.map((client) =>
-      invalid(client, `The calls must form a single chain, and ${typedName(client.name, script)} isn’t in it`),
-    ),
-    ...periodic.map((client) => invalid(client, `${typedName(client.name, script)} calls whenever it is called`)),
-    ...tooDeep.map(({ line }) => diagnosticAt(line, 'limit', `A chain has at most ${limits.layers} callers`)),
-    ...kills.map(({ line }) =>
-      diagnosticAt(line, 'invalid-fault', 'In a chain of calls, only the last service can be killed'),
-    ),
-    ...(breaker ? [invalid(breaker, 'A breaker guards a single service, not a chain')] : []),
-  ];
+  if (first && topic === 'pay' && !script.isOwnCode)
+    return 'Only one client can pay, so that a second charge means the same order paid twice. Several clients can “call” a service';
+  return topic === 'register' && atMs !== undefined
+    ? 'A registration starts when the run does. For a late start, kill the service at 0 s for that long'
+    : undefined;
 }
 
 /** What depends on the number and the kind of a text's locks. */
@@ -265,18 +264,25 @@ function checkLocks(script: Script, { clients, resources }: Participants): Diagn
   const locks = lockPaths(clients).length;
   const hasTtl = findInAny(clients, 'take')?.leaseMs !== undefined;
   const invalid = (line: number, message: string) => [diagnosticAt(line, 'invalid-action', message)];
-  const needsOneLock = 'That needs a scenario with exactly one lock';
   return [
     ...resources.flatMap(({ line, actions }) => {
-      if (locks !== 1 && (findAction(actions, 'check') ?? findAction(actions, 'permit')))
-        return invalid(line, needsOneLock);
-      return hasTtl && findAction(actions, 'permit') ? invalid(line, 'A lock with a TTL has one holder at a time') : [];
+      if (locks !== 1 && findAction(actions, 'check'))
+        return invalid(line, 'A token orders the holders of one lock, so let all clients take one and the same lock');
+      return hasTtl && findAction(actions, 'permit')
+        ? invalid(line, 'A lock with a TTL is a single key, with one holder. For permits, leave out the TTL')
+        : [];
     }),
     ...clients.flatMap(({ name, line, actions }) => {
-      if (locks !== 1 && findAction(actions, 'stopWhen')) return invalid(line, needsOneLock);
-      if (findAction(actions, 'giveUp') && !findAction(actions, 'take'))
-        return invalid(line, `${typedName(name, script)} waits for no lock`);
-      if (hasTtl && locks > 1) return invalid(line, 'A scenario can have only one lock with a TTL');
+      if (findAction(actions, 'stopWhen') && lockPaths([{ actions }]).length > 1)
+        return invalid(line, 'A client can stop for one lock only. For nested locks, write a design');
+      if (
+        (findAction(actions, 'giveUp') ?? findAction(actions, 'stopWhen')) &&
+        !findAction(actions, 'take') &&
+        !findAction(actions, 'call')
+      )
+        return invalid(line, `${typedName(name, script)} takes no lock`);
+      if (hasTtl && locks > 1)
+        return invalid(line, 'A scenario can have only one lock with a TTL. For several locks, leave out the TTL');
       if (releasesUnheld(actions))
         return invalid(line, `${typedName(name, script)} lets go of a lock without holding it`);
       return locks > limits.locks ? diagnosticAt(line, 'limit', `A scenario has at most ${limits.locks} locks`) : [];
@@ -309,7 +315,7 @@ function checkResource(
   const stray = actions.find(({ does }) => !allowed.includes(does));
   if (stray) {
     const isClient = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
-    const message = isClient ? `${typed(name)} needs ${noun} first` : `“${phraseOf(stray)}” doesn’t go with ${noun}`;
+    const message = isClient ? `${typed(name)} needs ${noun} first` : whyStray(stray, topic);
     return invalid(message);
   }
   // Only properties with a value can contradict each other. Counted failures follow one another.
@@ -323,13 +329,11 @@ function checkResource(
   )
     return invalid('That needs a breaker that “opens at 50 % of the last 100 calls for 30 s”');
   if (atMs !== undefined && !actions.every(({ does }) => ['last', 'fail', 'failNext'].includes(does)))
-    return invalid('That applies to the whole run, and needs no time');
-  if (
-    topic === 'call' &&
-    findAction(actions, 'permit') &&
-    !lockPaths(clients).includes(name === 'lock' ? '/lock' : name)
-  )
-    return invalid('Only a lock that the callers take has permits; a service “serves 5 calls at a time”');
+    return invalid('That applies to the whole run, and needs no time. Only “takes 3 s” and “fails …” can begin later');
+  if (findAction(actions, 'permit') && !lockPaths(clients).includes(pathOf(resource)))
+    return invalid(
+      `Only a lock that somebody takes has permits${topic === 'call' ? '; a service “serves 5 calls at a time”' : ''}`,
+    );
   const known = allActions(clients).flatMap((action) => objectOf(action) ?? []);
   if (name === 'breaker' || known.includes(name) || (name === 'lock' && known.includes('/lock'))) return undefined;
   const message = `There is no ${typed(name)} here; this scenario has ${[...new Set(known)].map(typed).join(', ')}`;

@@ -5,7 +5,7 @@ import { intersect } from '../../../analysis/facts/intervals.ts';
 import { type Interval, stepsOf } from '../../../analysis/facts/steps.ts';
 import type { Band } from '../../../pictures/timeline/timeline.ts';
 import type { BandOf, RunView } from '../../../pictures/timeline/run-view.ts';
-import { lockPaths, type Participant } from './participants.ts';
+import { findInAny, lockPaths, type Participant, type Participants } from './participants.ts';
 import type { Setup } from './setup.ts';
 import { lockAddress, programAddress, type Locks } from './steps.ts';
 
@@ -34,11 +34,11 @@ export function deadlocksIn(
     const path = locks.paths.find((path) => lockAddress(who, path, locks) === asked);
     return last && path !== undefined ? [{ who, path, sinceMs: last.atMs }] : [];
   });
-  const blocker = ({ path }: Waiting) => {
-    const holder = holdingsAt(run, path).findLast(({ toMs }) => toMs >= run.endMs);
-    return waiting.find(({ who }) => who === holder?.participant);
-  };
-  for (const first of waiting) {
+  const holdersOf = ({ path }: Waiting): string[] =>
+    holdingsAt(run, path).flatMap(({ participant, toMs }) => (toMs >= run.endMs ? participant : []));
+  const stuck = stuckAmong(waiting, holdersOf);
+  const blocker = (waiter: Waiting) => stuck.find(({ who }) => holdersOf(waiter).includes(who));
+  for (const first of stuck) {
     const ring = [first];
     for (let next = blocker(first); next && !ring.includes(next); next = blocker(next)) ring.push(next);
     if (blocker(ring.at(-1)!) !== first) continue;
@@ -48,6 +48,14 @@ export function deadlocksIn(
     return [{ atMs: Math.max(...ring.map(({ sinceMs }) => sinceMs)), says }];
   }
   return [];
+}
+
+/** A single holder that can go on will free a permit, so a client is stuck only if all of its lock's holders are. */
+function stuckAmong(waiting: Waiting[], holdersOf: (waiter: Waiting) => string[]): Waiting[] {
+  const stuck = waiting.filter((waiter) =>
+    holdersOf(waiter).every((holder) => waiting.some(({ who }) => who === holder)),
+  );
+  return stuck.length < waiting.length ? stuckAmong(stuck, holdersOf) : stuck;
 }
 
 /** @returns when a client waits for which lock, in order. */
@@ -65,8 +73,11 @@ export function lockWaitsOf({ trace, endMs }: RunView, who: string, locks: Locks
   });
 }
 
-/** A band wherever two clients each wait for a lock that the other holds, even if one of them later gives up. */
-export function deadlockBands(names: readonly string[], locks: Locks, holdingsAt: HoldingsAt): BandOf {
+/**
+ * A band wherever two clients each wait for a lock that the other holds, even if one of them later gives up. With permits,
+ * a third client may end that wait, so only a deadlock that lasts gets a band.
+ */
+export function deadlockBands({ names, resources }: Participants, locks: Locks, holdingsAt: HoldingsAt): BandOf {
   return (_lanes, harms, run) => {
     const waits = new Map(names.map((who) => [who, lockWaitsOf(run, who, locks)]));
     const holdings = new Map(locks.paths.map((path) => [path, holdingsAt(run, path)]));
@@ -83,9 +94,9 @@ export function deadlockBands(names: readonly string[], locks: Locks, holdingsAt
     const isHarm = harms.some(({ kind }) => kind === 'deadlock');
     const pairs = names.flatMap((who, at) => names.slice(at + 1).map((other): Band['between'] => [who, other]));
     return pairs.flatMap((between) =>
-      intersect(blocked(...between), blocked(between[1], between[0])).map(({ fromMs, toMs }): Band => {
+      intersect(blocked(...between), blocked(between[1], between[0])).flatMap(({ fromMs, toMs }): Band[] => {
         const harm = isHarm && toMs >= run.endMs && { harmsFromMs: fromMs };
-        return { between, fromMs, toMs, label: 'deadlock', ...harm };
+        return harm || !findInAny(resources, 'permit') ? [{ between, fromMs, toMs, label: 'deadlock', ...harm }] : [];
       }),
     );
   };

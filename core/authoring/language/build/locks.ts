@@ -10,10 +10,9 @@ import { lockMachine } from '../../../machines/lock/lock.ts';
 import { sessionActor } from '../../../simulator/cast/session.ts';
 import { kazooLockOf } from '../../../simulator/cast/kazoo.ts';
 import { bothHold } from '../../../pictures/timeline/lanes/bands.ts';
-import { beliefs, beliefsUntilGivingUp } from '../../../pictures/timeline/lanes/beliefs.ts';
+import { beliefs } from '../../../pictures/timeline/lanes/beliefs.ts';
 import { inLine, waitingLine } from '../../../pictures/timeline/lanes/line.ts';
 import { lock, lockSpans } from '../../../pictures/timeline/lanes/lock.ts';
-import { semaphore } from '../../../pictures/timeline/lanes/semaphore.ts';
 import { stopAt } from '../../../pictures/timeline/lanes/states.ts';
 import { stored } from '../../../pictures/timeline/lanes/stored.ts';
 import { total } from '../../../pictures/timeline/lanes/total.ts';
@@ -23,6 +22,7 @@ import {
   findAction,
   findInAny,
   lockPaths,
+  permitsOf,
   shortestWorkMs,
   startTimes,
   totalWorkMs,
@@ -34,45 +34,54 @@ import { mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from '.
 import {
   lockAddress,
   locksOf,
-  programActor,
-  programAddress,
   programSetup,
   resourceActor,
+  stepProgram,
   type Locks,
+  type LockProgram,
 } from './steps.ts';
 
 /** With more clients, the figure shows totals instead of a lane for each. */
-const maxLanes = 6;
+export const maxLanes = 6;
 
-/** Clients that go through their steps with ZooKeeper's locks or one of its semaphores. */
-export function lockSetup(participants: Participants): BuiltSetup {
-  const { clients, resources, settings, names } = participants;
+/** Clients that take ZooKeeper's locks. Those in `names` get a lane. */
+export function lockSetup(participants: Participants, program = stepProgram): BuiltSetup {
+  const { clients, resources, settings } = participants;
+  const names = clients.map(({ name }) => name);
   const { timeoutMs } = sessionOptions(settings);
   const locks = locksOf(clients);
   const { paths, guard } = locks;
-  const permits = findInAny(resources, 'permit')?.count ?? 1;
+  const permitsAt = (path: string): number => permitsOf(path, resources);
+  const permits = Math.max(1, ...paths.map(permitsAt));
   const hasOneLock = paths.length === 1 && guard !== undefined;
   // A waiter whose session ends on the same tick as the holder's never has the lock.
   const holdingsAt: HoldingsAt = ({ trace, endMs }, path) =>
-    holdingsOf(trace, endMs, paths.length === 1 ? { permits } : { permits, path }).filter(
+    holdingsOf(trace, endMs, paths.length === 1 ? { permits } : { permits: permitsAt(path), path }).filter(
       ({ fromMs, toMs }) => fromMs < toMs,
     );
-  const usesKazoo = hasOneLock && !exceedsKazoo(participants) && (settings.client ?? 'kazoo') === 'kazoo';
-  const actors = clients.map((client) => ({
-    ...programOf(client, locks),
-    ...(usesKazoo ? kazooActors(client, guard, participants) : recipeActors(client, locks, permits, participants)),
-  }));
+  const prefersKazoo = settings.client ? settings.client === 'kazoo' : program === stepProgram;
+  const usesKazoo = hasOneLock && prefersKazoo && !exceedsKazoo(participants);
+  const actors = clients.map((client) => {
+    const address = program.address(client.name);
+    return {
+      ...programOf(client, locks, program),
+      ...(usesKazoo
+        ? kazooActors(client, address, guard, participants)
+        : recipeActors(client, address, locks, participants)),
+    };
+  });
   const starts = startTimes(clients, Math.min(shortestWorkMs(clients), ...crossingMs(clients)));
   const { faultTypes, inject } = zooKeeperFaults(names, settings);
   // Sessions that stay open keep a run going, as those of a deadlock do.
   const mayGoOn = !hasOneLock || findInAny(clients, 'stay') !== undefined;
-  const isShownByLock = hasOneLock && (permits > 1 || clients.every(staysInLock));
+  const isShownByLock = hasOneLock && clients.every(staysInLock);
   return {
     ...programSetup(clients, timeoutMs),
-    ...(isShownByLock ? lockFigure(participants, permits) : stepFigure(participants, locks, holdingsAt)),
+    ...(isShownByLock ? lockFigure(participants) : stepFigure(participants, locks, holdingsAt)),
     ...(mayGoOn && { restMs: totalWorkMs(clients) + timeoutMs }),
     paths,
     permits,
+    permitsAt,
     isGuarded: guard !== undefined,
     holds: 'lock',
     retouch: forHolders,
@@ -87,18 +96,23 @@ export function lockSetup(participants: Participants): BuiltSetup {
   };
 }
 
-function programOf(client: Participant, locks: Locks): Actors {
+function programOf(client: Participant, locks: Locks, program: LockProgram): Actors {
   const { name, actions } = client;
   const news = findAction(actions, 'stopWhen')?.news;
   const stopsOn = news ? ({ disconnected: 'doubt', expired: 'loss' } as const)[news] : 'nothing';
-  return programActor(client, locks, stopsOn, findAction(actions, 'stay') ? [] : [`${name}/session`]);
+  return program.actors(client, locks, stopsOn, findAction(actions, 'stay') ? [] : [`${name}/session`]);
 }
 
-function kazooActors({ name, actions }: Participant, path: string, { settings }: Participants): Actors {
+function kazooActors(
+  { name, actions }: Participant,
+  program: string,
+  path: string,
+  { settings }: Participants,
+): Actors {
   const { timeoutMs: sessionTimeoutMs, servers } = sessionOptions(settings);
   const withinMs = findAction(actions, 'giveUp')?.ms;
   const gate = { path: flatPath(path), sessionTimeoutMs, servers, ...(withinMs && { acquireTimeoutMs: withinMs }) };
-  return kazooLockOf(name, programAddress(name), gate);
+  return kazooLockOf(name, program, gate);
 }
 
 /** kazoo’s lock creates its own znode, but no parents. */
@@ -107,15 +121,26 @@ function flatPath(path: string): string {
 }
 
 /** A machine for each lock that the client takes, and the session that they share. */
-function recipeActors(client: Participant, locks: Locks, permits: number, { settings }: Participants): Actors {
+function recipeActors(
+  client: Participant,
+  address: string,
+  locks: Locks,
+  { settings, resources }: Participants,
+): Actors {
   const { name, actions } = client;
-  const program = [programAddress(name)];
+  const program = [address];
   const notices = { held: program, failed: program, released: program, doubted: program, lost: program };
   const wires = { submit: [`${name}/session`], ...notices, queued: [], unwelcome: [] };
   const withinMs = findAction(actions, 'giveUp')?.ms;
   const machines = lockPaths([client]).map((path, at): Actors => {
     const prefix = locks.paths.length > 1 && { as: String(at + 1) };
-    const input = { path, contender: name, permits, ...prefix, ...(withinMs && { acquireWithinMs: withinMs }) };
+    const input = {
+      path,
+      contender: name,
+      permits: permitsOf(path, resources),
+      ...prefix,
+      ...(withinMs && { acquireWithinMs: withinMs }),
+    };
     return { [lockAddress(name, path, locks)]: { machine: lockMachine, input, wires, clocked: true } };
   });
   const addresses = machines.flatMap(Object.keys);
@@ -136,18 +161,10 @@ function staysInLock({ actions }: Participant): boolean {
 type Lanes = Pick<BuiltSetup, 'lanes' | 'bands'>;
 
 /** Who holds the one lock, and who believes so. */
-function lockFigure(participants: Participants, permits: number): Lanes {
+function lockFigure(participants: Participants): Lanes {
   const { names } = participants;
   if (names.length > maxLanes)
     return { lanes: [total('zookeeper', 'ZooKeeper', 'requests', 'submit'), waitingLine('workers', 'The line')] };
-  if (permits > 1)
-    return {
-      lanes: [
-        semaphore(lockPaths(participants.clients)[0]!, permits),
-        ...names.map((name) => permitLane(name, permits)),
-        ...storeLanes(participants, stored),
-      ],
-    };
   return {
     lanes: [lock('The lock'), ...names.map(inLine), ...storeLanes(participants, stored)],
     bands: [bothHold(names, 'both think they hold the lock', 'both claim it')],
@@ -180,7 +197,7 @@ function stepFigure(participants: Participants, locks: Locks, holdingsAt: Holdin
       ...participants.names.map((name) => withPaths(clientLane(name), name, locks, holdingsAt)),
       ...storeLanes(participants, stored),
     ],
-    bands: paths.length > 1 ? [deadlockBands(participants.names, locks, holdingsAt)] : [],
+    bands: paths.length > 1 ? [deadlockBands(participants, locks, holdingsAt)] : [],
   };
 }
 
@@ -207,12 +224,4 @@ function withPaths(lane: LaneOf, name: string, locks: Locks, holdingsAt: Holding
     );
     return read && { ...read, spans, marks: [...(read.marks ?? []), ...gaveUp.map(stopAt)] };
   };
-}
-
-/** Passes `permits` on, because it is otherwise inferred from watches, which fails when no client had to wait. */
-function permitLane(who: string, permits: number): LaneOf {
-  const holdings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs, { permits });
-  const says = 'still thinks it has a permit';
-  const words = { says, lapse: says, role: 'holds a permit', waiting: 'waits for a permit' };
-  return beliefsUntilGivingUp(who, { machine: 'lock', holdings, ...words });
 }

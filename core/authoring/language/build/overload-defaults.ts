@@ -13,7 +13,6 @@ export const overloadDefaults = {
   backoff: asWritten.backoff,
   /** `back off from 100 ms` doubles up to this. */
   backoffCapMs: 30_000,
-  permits: 1,
   /** A retry budget is a share of the first tries in this time. */
   budgetWindowMs: 120_000,
   /** Callers with a rate go on for this long after the last change, so that a recovery can be seen. */

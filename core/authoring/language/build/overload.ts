@@ -27,13 +27,13 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { latencyCues, sessionOptions, type BuiltSetup } from './setup.ts';
+import { latencyCues, type BuiltSetup } from './setup.ts';
 
 const queueAddress = 'service/queue';
 
-/** Callers of a service with a capacity or a rate limit, and what they do about it. */
-export function overloadSetup(participants: Participants): BuiltSetup {
-  const { clients, resources, settings } = participants;
+/** Callers of a service with a capacity or a rate limit, and what they do about it. @param gates see `callStacks`. */
+export function overloadSetup(participants: Participants, gates: Actors = {}): BuiltSetup {
+  const { clients, resources } = participants;
   const target = calleeOf(callChain(clients).at(-1)!)!;
   const names = [...participants.names, target, ...(breakerRules(allActions(resources)) ? ['breaker'] : [])];
   const { actors, setup } = limitedService(target, resources);
@@ -45,9 +45,8 @@ export function overloadSetup(participants: Participants): BuiltSetup {
     // With its seed, a text draws the same arrivals as the users of the lesson “retry-storm”.
     roles: new Map(participants.names.map((name, at) => [name, at === 0 ? 'users' : `caller-${at + 1}`])),
     sources: firstCallers(clients).map((caller) => sourceOf(caller, participants)),
-    actors: withNetworkHops({ ...callStacks(participants, starts, untilMs), ...actors }, participants),
-    ...lanesOf(participants, target),
-    ...(findInAny(clients, 'take') && { restMs: sessionOptions(settings).timeoutMs }),
+    actors: withNetworkHops({ ...callStacks(participants, starts, untilMs, gates), ...actors }, participants),
+    ...callLanes(participants, firstCallers(clients)),
   }));
 }
 
@@ -118,9 +117,13 @@ export function withQuota(layer: Layer, resources: readonly Participant[]): Laye
   });
 }
 
-function lanesOf(participants: Participants, target: string): Pick<BuiltSetup, 'lanes' | 'pictureLanes'> {
+/** The lanes of these callers, and of what they call. */
+export function callLanes(
+  participants: Participants,
+  callers: readonly Participant[],
+): Required<Pick<BuiltSetup, 'lanes' | 'pictureLanes'>> {
   const { clients, resources } = participants;
-  const callers = firstCallers(clients);
+  const target = calleeOf(callChain(clients).at(-1)!)!;
   const rules = breakerRules(allActions(resources));
   const limitMs = findAction(callChain(clients).at(-1)!.actions, 'giveUp')?.ms ?? 0;
   const called = [
@@ -136,7 +139,7 @@ function lanesOf(participants: Participants, target: string): Pick<BuiltSetup, '
     ...(steady.length > 0 ? [groupLane(loadOutcomes, steady, participants, 'all/steady')] : []),
   ];
   return {
-    lanes: [groupLane(callRows, callers, participants, 'all/callers'), ...called],
+    lanes: [...(callers.length > 0 ? [groupLane(callRows, callers, participants, 'all/callers')] : []), ...called],
     pictureLanes: [...groups, ...called],
   };
 }
@@ -154,5 +157,8 @@ function groupLane(
   if (callers.length === 1) return lane(name, displayName(name, naming), sources);
   const [noun, another] = new Set(callers.map((caller) => caller.name.replace(/-\d+$/, 's')));
   const crowd = !another && isCrowd ? (naming.spellingOf(noun!) ?? noun) : 'callers';
-  return lane(id, `${callers.length} ${crowd}`, sources);
+  const isRest =
+    callers.some((caller) => findAction(caller.actions, 'take')) &&
+    callers.length < firstCallers(participants.clients).length;
+  return lane(id, `${callers.length} ${isRest ? 'other ' : ''}${crowd}`, sources);
 }

@@ -94,17 +94,30 @@ export function rolesByPlace(names: readonly string[], topic: Topic): Map<string
 }
 
 /** Each kind has a builder, in the file of that name. */
-export type RunKind = 'services' | 'locks' | 'elections' | 'registries' | 'payments' | 'calls' | 'overload';
+export type RunKind =
+  | 'services'
+  | 'locks'
+  | 'semaphores'
+  | 'elections'
+  | 'registries'
+  | 'payments'
+  | 'calls'
+  | 'overload'
+  | 'gated-calls';
 
 export function runKindOf(participants: Participants): RunKind {
-  const { clients, settings } = participants;
-  if (isOverload(participants)) return 'overload';
+  const { clients, resources, settings } = participants;
+  if (isOverload(participants)) return findInAny(clients, 'take') ? 'gated-calls' : 'overload';
   const topic = topicOf(clients[0]!)!;
   if (serviceOf(settings) && (topic === 'take' || topic === 'stand')) return 'services';
   if (topic !== 'take')
     return ({ stand: 'elections', register: 'registries', pay: 'payments', call: 'calls' } as const)[topic];
-  return findInAny(clients, 'take')?.leaseMs === undefined ? 'locks' : 'services';
+  if (findInAny(clients, 'take')?.leaseMs !== undefined) return 'services';
+  return findInAny(resources, 'permit') ? 'semaphores' : 'locks';
 }
+
+/** What a lock's client may say besides its steps and its timeout. */
+export const lockOptions: readonly Action['does'][] = ['stopWhen', 'goOn', 'repeat', 'stay', 'renew'];
 
 const overloadVerbs: readonly Action['does'][] = [
   'serve',
@@ -118,16 +131,20 @@ const overloadVerbs: readonly Action['does'][] = [
   'cap',
   'pace',
   'take',
+  ...lockOptions,
 ];
 
 /** Whether a text about calls has anything that only overload.ts builds. */
 export function isOverload({ clients, resources }: Pick<Participants, 'clients' | 'resources'>): boolean {
   if (!clients[0] || topicOf(clients[0]) !== 'call') return false;
-  return allActions([...clients, ...resources]).some((action) => {
+  const hasOwnWords = allActions([...clients, ...resources]).some((action) => {
     if (action.does === 'call') return (action.withinMs ?? action.isRandom) !== undefined;
     if (action.does === 'try') return action.times === Infinity || resources.some(isBreaker);
     return overloadVerbs.includes(action.does);
   });
+  if (hasOwnWords) return true;
+  if (isCallChain(clients)) return firstCallers(clients).length > 1 || resources.some(isBreaker);
+  return new Set(clients.map(({ actions }) => JSON.stringify(actions))).size > 1;
 }
 
 export const isBreaker = ({ actions }: Participant): boolean =>
@@ -136,7 +153,7 @@ export const isBreaker = ({ actions }: Participant): boolean =>
 /** @returns the time between a caller's calls, or undefined if it calls once. Before a breaker, the default is a second. */
 export function callGapMs({ actions }: Participant, resources: readonly Participant[]): number | undefined {
   const { everyMs, withinMs } = findAction(actions, 'call') ?? {};
-  const isSingle = withinMs !== undefined || findAction(actions, 'take') !== undefined;
+  const isSingle = (withinMs ?? findAction(actions, 'take') ?? findAction(actions, 'repeat')) !== undefined;
   return everyMs ?? (!isSingle && resources.some(isBreaker) ? 1000 : undefined);
 }
 
@@ -160,8 +177,16 @@ export function findInAny<Does extends Action['does']>(participants: readonly Wi
 export const allActions = (participants: readonly WithActions[]): Action[] =>
   participants.flatMap(({ actions }) => actions);
 
-export function lockPaths(clients: readonly Participant[]): string[] {
+export function lockPaths(clients: readonly WithActions[]): string[] {
   return [...new Set(allActions(clients).flatMap((action) => (action.does === 'take' ? [action.path] : [])))];
+}
+
+/** `the lock has 2 permits` is about /lock. */
+export const pathOf = ({ name }: Participant): string => (name === 'lock' ? '/lock' : name);
+
+export function permitsOf(path: string, resources: readonly Participant[]): number {
+  const own = resources.filter((resource) => pathOf(resource) === path);
+  return findInAny(own, 'permit')?.count ?? 1;
 }
 
 /** kazoo's lock gives no token, has one permit, and doesn't tell its holder of a lost connection. */

@@ -10,6 +10,7 @@ import { attemptsLane, charges, withKeyedRetries } from '../../../pictures/timel
 import type { Fault } from '../../../simulator/scenario/faults.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import { limits } from '../parse/limits.ts';
+import { backoffOf } from './backoff-of.ts';
 import { findAction, findInAny, retriesOf, type Participants } from './participants.ts';
 import { forCallers } from './picture/for-callers.ts';
 import { latencyCues, type BuiltSetup } from './setup.ts';
@@ -28,8 +29,8 @@ export function paymentSetup(participants: Participants): BuiltSetup {
   const policy = {
     ...corrected,
     deadlineMs: Infinity,
-    backoff: { kind: 'exponential', baseMs: 1000, factor: 2 } as const,
-    ...retriesOf(actions),
+    totalCalls: retriesOf(actions).totalCalls,
+    backoff: backoffOf(actions, { kind: 'exponential', baseMs: 1000, factor: 2 }),
     whenUnsure: 'always' as const,
     tryTimeoutMs: tryTimeoutMs ?? 10_000,
   };

@@ -25,7 +25,7 @@ export function checkServiceSupport(script: Script, id: PresetId): Diagnostic[] 
     diagnostics.push(diagnosticAt(line, code, message));
   };
   const locks = lockPaths(clients).length + Number(clients.some(({ actions }) => actions[0]!.does === 'stand'));
-  if (locks !== 1) reject(clients.at(-1)!.line, `On ${service}, a scenario has one lock`);
+  if (locks !== 1) reject(clients.at(-1)!.line, `On ${service}, a scenario has one lock. For several, use ZooKeeper`);
   const lifetime = hasNoTtl(id) ? 'lasts as long as its connection' : 'has a TTL, as in “ttl 10 s”';
   reject(
     lines.sessionTimeoutMs,
@@ -47,7 +47,7 @@ export function checkServiceSupport(script: Script, id: PresetId): Diagnostic[] 
     if (type === 'expire' || eventsIn(statement).some(({ does }) => does === 'expire'))
       reject(statement.line, `Only ZooKeeper’s sessions expire. On ${service}, a client “loses the lock”`);
     if (type && isRedlock(id) && faultKinds[type].needsServers === 'several')
-      reject(statement.line, 'Redlock’s servers have no replicas');
+      reject(statement.line, 'Redlock’s servers have no replicas. You can “restart the server for 2 s”');
   }
   return diagnostics;
 }
@@ -72,9 +72,9 @@ function whyUnsupported(action: Action, id: PresetId): string | undefined {
     case 'take':
       return whyNoTtl(id, action.leaseMs);
     case 'permit':
-      return `On ${service}, a lock has one holder at a time`;
+      return `On ${service}, a lock has one holder at a time. For permits, use ZooKeeper`;
     case 'stay':
-      return `On ${service}, a client has no session to keep`;
+      return `On ${service}, a client has no session to keep, so leave out “stay connected”`;
     case 'renew':
       if (watches === 'thread') return 'This client renews its lock by itself';
       return `This client doesn’t renew its lock${service === 'Redis' ? '. “client redisson” and “client redlock-using” do' : ''}`;

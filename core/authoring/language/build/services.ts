@@ -16,7 +16,7 @@ import { bothHold } from '../../../pictures/timeline/lanes/bands.ts';
 import { beliefsUntilGivingUp, leading, type BeliefSubject } from '../../../pictures/timeline/lanes/beliefs.ts';
 import { heldBy, stillHeldBy } from '../../../pictures/timeline/lanes/lock.ts';
 import { stored } from '../../../pictures/timeline/lanes/stored.ts';
-import { programActor, programAddress, programSetup, resourceActor } from './steps.ts';
+import { programSetup, resourceActor, stepProgram, type LockProgram } from './steps.ts';
 import { limits } from '../parse/limits.ts';
 import { checkServiceSupport, presetOf } from './service-support.ts';
 import type { FaultSentence } from '../parse/faults.ts';
@@ -41,8 +41,8 @@ import {
 import { forHolders } from './picture/for-holders.ts';
 import { electionLength, mergeActors, serviceAddress, type BuiltSetup } from './setup.ts';
 
-/** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL, or any lock with a TTL. */
-export function serviceSetup(participants: Participants): BuiltSetup {
+/** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL, or any lock with a TTL. Those in `names` get a lane. */
+export function serviceSetup(participants: Participants, program = stepProgram): BuiltSetup {
   const { clients, settings, names } = participants;
   const id = presetOf(settings);
   const { rules, title } = serviceOf(participants, id);
@@ -50,7 +50,7 @@ export function serviceSetup(participants: Participants): BuiltSetup {
   const paths = lockPaths(clients);
   const holders = clients.map((client) => {
     const own = id ? rules : withOwnClock(rules, client);
-    return isElection ? leaderActors(client, own) : programActors(client, own, paths);
+    return isElection ? leaderActors(client, own) : programActors(client, own, paths, program);
   });
   const subject: BeliefSubject = {
     machine: 'lock',
@@ -73,7 +73,14 @@ export function serviceSetup(participants: Participants): BuiltSetup {
     faultTypes: id
       ? injectableKinds('lockService', 'client', 'server', 'service', 'work')
       : ['pause', 'kill', 'partition', 'hang'],
-    inject: (fault, atMs) => (fault.type === 'hang' ? undefined : serviceFaults(fault, atMs + 0.001, names)),
+    inject: (fault, atMs) =>
+      fault.type === 'hang'
+        ? undefined
+        : serviceFaults(
+            fault,
+            atMs + 0.001,
+            clients.map(({ name }) => name),
+          ),
     ...(id && { check: (script) => checkServiceSupport(script, id) }),
     actors: { ...lockService(serviceAddress, rules), ...mergeActors(holders), ...resourceActor(participants) },
     starts: startTimes(clients, isElection ? 1600 : undefined),
@@ -144,13 +151,13 @@ function leaderActors(client: Participant, rules: Preset): Actors {
   return serviceHolder(input, clientOptions(client, rules));
 }
 
-function programActors(client: Participant, rules: Preset, paths: string[]): Actors {
+function programActors(client: Participant, rules: Preset, paths: string[], program: LockProgram): Actors {
   const { name } = client;
   const stops = stopsOn(client, rules);
   const options = { ...clientOptions(client, rules), name, listens: stops !== 'nothing' };
   return {
-    ...programActor(client, { paths, guard: paths[0] }, stops, []),
-    ...serviceLock(`${name}/lock`, programAddress(name), options),
+    ...program.actors(client, { paths, guard: paths[0] }, stops, []),
+    ...serviceLock(`${name}/lock`, program.address(name), options),
   };
 }
 

@@ -1,10 +1,12 @@
 import type { BandOf, LaneOf, RunView } from '../../../pictures/timeline/run-view.ts';
 import type { Timeline } from '../../../pictures/timeline/timeline.ts';
+import type { Words } from '../../../pictures/words/state-words.ts';
 import type { Naming } from '../../../text/names.ts';
 import type { Actors } from '../../../kernel/actor.ts';
 import { cutOff, injectableKinds, type Fault } from '../../../simulator/scenario/faults.ts';
 import type { Cue } from '../../../simulator/scenario/scenario.ts';
 import { type ClientBehaviour, clientPresets } from '../../../machines/session/behaviour.ts';
+import type { GateAccount } from '../../../analysis/facts/gate/account.ts';
 import type { Holding } from '../../../analysis/facts/holdings.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { Action } from '../parse/actions.ts';
@@ -41,6 +43,8 @@ export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockM
   bands: readonly BandOf[];
   /** Changes the timeline for its readers. The builder supplies it, so that a page loads only that of its own kind of run. */
   retouch: (drawn: Timeline, participants: Participants, setup: Setup, run: RunView) => Timeline;
+  /** Changes what the machines call their states. */
+  reword?: (words: Words) => Words;
   /** The possible targets of a fault, besides servers. */
   names: readonly string[];
   faultTypes: readonly FaultSentence['type'][];
@@ -64,6 +68,8 @@ export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockM
   believer?: string;
   /** Who really holds it. By default this is read from the znodes. */
   holdings?: (run: RunView, path?: string) => readonly Holding[];
+  /** If the only lock is a semaphore: who wrongly believed that it held a permit. */
+  account?: (run: RunView) => GateAccount;
   /** The paths of the locks. */
   paths?: readonly string[];
   /** Whether all writers take one common lock; true by default. */
@@ -77,7 +83,9 @@ export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockM
   jobs?: (run: RunView) => { who: string; atMs: number }[];
   /** How many jobs each client runs. */
   rounds?: Readonly<Record<string, number>>;
+  /** Of the lock that has the most. */
   permits: number;
+  permitsAt?: (path: string) => number;
   /** The resource that is written, and its name in the text. */
   written?: { address: string; name: string };
   /** The name of the service that answers calls. */

@@ -52,13 +52,16 @@ function stepListOf({ name, actions }: Participant, locks: Locks): ListedStep[] 
   });
 }
 
-/** @param close the actors to tell when it is done. */
-export function programActor(
-  client: Participant,
-  locks: Locks,
-  stopsOn: StepListInput['stopsOn'],
-  close: string[],
-): Actors {
+/** What takes the lock in each client: by default, its list of steps. */
+export interface LockProgram {
+  address: (name: string) => string;
+  /** @param close the actors to tell when it is done. */
+  actors: (client: Participant, locks: Locks, stopsOn: StepListInput['stopsOn'], close: string[]) => Actors;
+}
+
+export const stepProgram: LockProgram = { address: programAddress, actors: programActor };
+
+function programActor(client: Participant, locks: Locks, stopsOn: StepListInput['stopsOn'], close: string[]): Actors {
   const { name, actions } = client;
   const input: StepListInput = { name, steps: stepListOf(client, locks), rounds: roundsOf(actions), stopsOn };
   const own = lockPaths([client]).map((path) => lockAddress(name, path, locks));

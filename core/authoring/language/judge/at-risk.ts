@@ -14,7 +14,7 @@ import { type Assertion, type CountAssertion, hasFault, type Script } from '../p
 import { typedName } from '../parse/spellings.ts';
 import { atWork, clientsIn, holdersOf, jobsDone, timesOf, writesIn } from './event-times.ts';
 import { tallyOf } from './occurrences.ts';
-import { nameInSentence } from './wording.ts';
+import { heldThing, nameInSentence } from './wording.ts';
 
 type Topic = Counter['id'] | ScriptEvent['does'];
 
@@ -25,7 +25,7 @@ interface Limit {
 }
 
 const writeHarms: readonly Topic[] = ['lateWrite', 'lostUpdate', 'strayWrite', 'refusedWrite', 'refuse'];
-const holderHarms: readonly Topic[] = ['falseHolder', 'falseLeader', 'deadlock'];
+const holderHarms: readonly Topic[] = ['falseHolder', 'falseLeader', 'deadlock', 'strayCall'];
 /** One of each is the work itself, and only more are harm. */
 const turns: readonly Topic[] = ['holder', 'leader', 'worker', 'hold', 'lead'];
 
@@ -57,13 +57,13 @@ export function whyNoWork(claim: Assertion, run: RunView, setup: Setup): string 
 /** For a text that expects nothing. The verdict on any other kind of run names those who didn't finish. */
 export function whyIdleRun(run: RunView, setup: Setup): string | undefined {
   if (setup.holds === 'election') return whyNoHolder(run, setup);
-  const makesCalls = setup.holds === undefined && setup.partitionable !== undefined;
+  const makesCalls = setup.partitionable !== undefined;
   return makesCalls && tallyOf('failedCall', run, setup)!.isVacuous ? 'No call is made.' : undefined;
 }
 
 function whyNoHolder(run: RunView, setup: Setup): string | undefined {
   if (holdersOf(run, setup).length > 0 || setup.names.some((who) => atWork(run, who).length > 0)) return undefined;
-  return setup.holds === 'election' ? 'Nobody ever leads.' : 'Nobody ever gets the lock.';
+  return setup.holds === 'election' ? 'Nobody ever leads.' : `Nobody ever gets ${heldThing(setup)}.`;
 }
 
 /** Whether a deed is done from some time on, or is due. A holder that stops before it has avoided harm, but one that dies has only missed it. */
@@ -125,7 +125,8 @@ export function whyNoSecondCharge(run: RunView, setup: Setup): string | undefine
 /** A client that waits for a lock also gives up when its session ends. */
 function canGiveUp({ declarations }: Script, run: RunView, setup: Setup): boolean {
   const hasLimit = declarations.some(({ actions }) => actions.some(({ does }) => does === 'giveUp'));
-  return setup.holds !== 'lock' || hasLimit || timesOf({ who: 'somebody', does: 'expire' }, run, setup).length > 0;
+  const onlyWaits = setup.holds === 'lock' && !setup.served;
+  return !onlyWaits || hasLimit || timesOf({ who: 'somebody', does: 'expire' }, run, setup).length > 0;
 }
 
 /** @param most how many clients can't do the harm among themselves. */

@@ -297,7 +297,7 @@ export function jobsDone(run: RunView, { jobs }: Setup): { who: string; atMs: nu
 /** When a participant is working, with the lock or without. A pause counts, since the work continues after it. */
 export function atWork({ trace }: RunView, who: string): Interval[] {
   const periods: Interval[] = [];
-  for (const { atMs, to } of ['caller', 'errand'].flatMap((machine) => stepsOf(trace, `${who}/${machine}`))) {
+  for (const { atMs, to } of ['caller', 'errand', 'gate'].flatMap((machine) => stepsOf(trace, `${who}/${machine}`))) {
     const [last, works] = [periods.at(-1), /^(?:calling|working|reading|writing|hanging)/.test(to)];
     if (works && last?.toMs !== Infinity) periods.push({ fromMs: atMs, toMs: Infinity });
     else if (!works && last?.toMs === Infinity) last.toMs = atMs;

@@ -131,7 +131,7 @@ function whyNotForLong(
 /** Calls per millisecond, without retries: those that are made, and those that the callers' own rate lets through. */
 function steadyLoad({ clients, resources, faults }: Participants): { offered: number; sent: number } {
   const pace = findInAny(clients, 'pace');
-  const killed = faults.flatMap(({ fault }) => (fault.type === 'kill' ? fault.targets : []));
+  const killed = faults.flatMap(({ fault }) => (fault.type === 'kill' && !fault.forMs ? fault.targets : []));
   const offered = firstCallers(clients)
     .filter(({ name }) => !killed.includes(name))
     .reduce((sum, caller) => sum + 1 / (callGapMs(caller, resources) ?? Infinity), 0);

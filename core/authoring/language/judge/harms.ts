@@ -12,6 +12,7 @@ import type { Setup } from '../build/setup.ts';
 import type { Counter } from '../parse/events.ts';
 import { timesOf } from './event-times.ts';
 import { callResultsOf, occurrences } from './occurrences.ts';
+import { heldThing } from './wording.ts';
 
 /** @returns them in the order of their records. */
 export function harmsOf(run: RunView, setup: Setup): Harm[] {
@@ -58,13 +59,13 @@ function failedCalls({ trace }: RunView, setup: Setup): Harm[] {
 /** Those who have never had the lock, and still wait for it. To give up is their own choice. */
 function leftWaiting(run: RunView, setup: Setup): Harm[] {
   const { trace, words, nameOf } = run;
-  if (setup.holds !== 'lock' || !isComplete(trace)) return [];
+  if (setup.holds !== 'lock' || setup.served || !isComplete(trace)) return [];
   return setup.names.flatMap((who) => {
     const last = stepsOf(trace, `${who}/lock`).at(-1);
     if (!last || deathOf(trace, who) || ['idle', 'done', 'lost'].includes(wordsFor(words, last.actor, last.to).mark))
       return [];
     const hasHeld = timesOf({ who, does: 'hold' }, run, setup).length > 0;
-    return hasHeld ? [] : neverHappens(trace, who, `${nameOf(who)} never gets the lock.`);
+    return hasHeld ? [] : neverHappens(trace, who, `${nameOf(who)} never gets ${heldThing(setup)}.`);
   });
 }
 

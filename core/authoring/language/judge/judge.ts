@@ -17,11 +17,14 @@ import {
   describeEvent,
   formatInterval,
   formatIntervals,
+  heldThing,
   inSentence,
 } from './wording.ts';
+import { describeUncounted } from './gated-calls.ts';
 import { callsMade, describeWaits, recoveryOf } from './overload.ts';
-import { rivalsIn, splitBrain } from './split-brain.ts';
+import { rivalsIn, splitBrain, storyOfPermit } from './split-brain.ts';
 import { callsTo } from '../../../analysis/facts/calls.ts';
+import { throttlesOf } from '../../../analysis/facts/overload.ts';
 import type { Setup } from '../build/setup.ts';
 import type {
   Bound,
@@ -48,7 +51,7 @@ export interface Judgement {
   /** The sentence names harm that the answer alone would hide. */
   hasWarning?: boolean;
   /** A sentence that `judge` appends to `says`, unless a warning takes its place. */
-  remark?: string;
+  remark?: string | undefined;
 }
 
 export function judge({ claim }: Pick<Expectation, 'claim'>, run: RunView, setup: Setup): Judgement {
@@ -94,9 +97,10 @@ function inViewOfCalls(judged: Judgement, claim: Assertion, run: RunView, setup:
   const isUnwitnessed = judged.holds && !judged.isWitnessed;
   if ('counter' in claim ? claim.counter.id === 'throttledCall' : claim.event.does === 'throttle') {
     const isCalled = callsTo(run.trace, setup.served).some(({ atMs }) => isIn([part], atMs));
-    return isUnwitnessed && !isCalled
-      ? vacuous(`No call reaches the service${claim.bound ? ' in that time' : ''}.`)
-      : judged;
+    if (isUnwitnessed && !isCalled) return vacuous(`No call reaches the service${claim.bound ? ' in that time' : ''}.`);
+    const isFirst = judged.atMs === throttlesOf(run.trace)[0]?.atMs;
+    const remark = isFirst ? describeUncounted(run, setup) : undefined;
+    return remark === undefined ? judged : { ...judged, remark };
   }
   if ('counter' in claim) return judged;
   const { who, does } = claim.event;
@@ -437,11 +441,14 @@ function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): J
 }
 
 function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: Setup): Judgement {
-  const { counter, least, most, bound } = claim;
+  const { least, most, bound } = claim;
+  const named = (words: string): string => words.replace('the lock', heldThing(setup));
+  const counter = { ...claim.counter, singular: named(claim.counter.singular), plural: named(claim.counter.plural) };
   const isExpected = (count: number) => count >= least && count <= most;
   const when = bound ? `${bound.is} ${describeBound(bound, part, setup)}, ` : '';
-  const isExclusive = (counter.id === 'holder' || counter.id === 'leader') && most < 2;
-  const tally = (isExclusive ? rivalsIn(part, run, setup) : undefined) ?? tallyOf(counter.id, run, setup, part);
+  const isExclusive =
+    (counter.id === 'holder' || counter.id === 'leader') && (most < 2 || (least === 0 && most < Infinity));
+  const tally = (isExclusive ? rivalsIn(most, part, run, setup) : undefined) ?? tallyOf(counter.id, run, setup, part);
   if (tally) {
     const holds = isExpected(tally.count);
     return {
@@ -467,6 +474,7 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
     atMs: first.atMs,
     failsAtMs: all[most]?.atMs ?? part.toMs,
     isWitnessed: isSettled(all.length, claim),
+    ...(counter.id === 'falseHolder' && { remark: storyOfPermit(first.culprit!, first.atMs, run, setup) }),
   };
   const rest = all.length < least ? butNoMore(part, run) : '';
   if (all.length === 1) {

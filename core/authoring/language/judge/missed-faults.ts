@@ -35,7 +35,7 @@ export function whyMissed(
   const activityOf = (who: string) => activeTimes(who, asksAboutSession(who, script, setup), run, setup);
   const whyIdle = (who: string, span: Interval) => whyInactive(who, activityOf(who), span, run, setup);
   // A client that is done may stay connected, and send only heartbeats.
-  const client = setup.holds === undefined ? undefined : targets.find((name) => setup.names.includes(name));
+  const client = setup.holds === undefined ? undefined : targets.find((name) => clientsIn(setup).includes(name));
   const ifDone = () => (client === undefined ? undefined : whyIdle(client, { fromMs, toMs: Infinity }));
   if (type === 'drop' || type === 'delay') return whyNoMessage(fault, fromMs, run, setup) ?? ifDone();
   if (type === 'loseReply' || type === 'loseRequest') return whyNothingLost(fault, fromMs, run) ?? ifDone();
@@ -66,7 +66,7 @@ export function whyTooEarly(
   if (setup.holds === undefined) return undefined;
   const activityOf = (who: string) => activeTimes(who, asksAboutSession(who, script, setup), run, setup);
   if (type === 'jump') return whyAllInactive(clientsIn(setup).flatMap(activityOf), instant({ atMs: fromMs }), setup);
-  const client = targets.find((name) => setup.names.includes(name));
+  const client = targets.find((name) => clientsIn(setup).includes(name));
   const isOfSession = targets.every((name) => name === client || name === 'server' || isServer(name));
   if (!client || !isOfSession || !['drop', 'delay', 'loseReply', 'loseRequest'].includes(type)) return undefined;
   // Until it starts, a client sends only heartbeats, and each gets one reply.

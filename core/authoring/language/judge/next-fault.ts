@@ -30,7 +30,7 @@ export function nextFault(waiting: readonly ScheduledFault[], run: RunView, setu
     const targets = scheduled.fault.targets.map((name) => {
       if (setup.names.includes(name)) return name;
       if (name === roles.actor) return first.who ?? when.after.who;
-      return name === roles.next ? nextInLine(atMs, run) : name;
+      return name === roles.next ? nextInLine(atMs, run, setup) : name;
     });
     if (!targets.every((name) => name !== undefined)) return [];
     const fault = { ...scheduled.fault, targets };
@@ -40,7 +40,7 @@ export function nextFault(waiting: readonly ScheduledFault[], run: RunView, setu
 }
 
 /** @returns the participant that has waited longest for a lock on ZooKeeper. */
-function nextInLine(atMs: number, { trace }: RunView): string | undefined {
+function nextInLine(atMs: number, { trace }: RunView, { permits, paths = [] }: Setup): string | undefined {
   const waiting = new Set<string>();
   for (const { actor, values, atMs: stepMs } of stepsOf(trace, 'lock')) {
     if (stepMs > atMs) break;
@@ -48,7 +48,9 @@ function nextInLine(atMs: number, { trace }: RunView): string | undefined {
     if (values?.['own']) waiting.add(participantOf(actor));
     else if (values?.['own'] === null) waiting.delete(participantOf(actor));
   }
-  const holders = holdingsOf(trace, Infinity).filter((holding) => isIn([holding], atMs));
+  const holders = holdingsOf(trace, Infinity, paths.length === 1 ? { permits } : {}).filter((holding) =>
+    isIn([holding], atMs),
+  );
   return [...waiting].find((who) => !holders.some(({ participant }) => participant === who));
 }
 

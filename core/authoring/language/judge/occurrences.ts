@@ -13,7 +13,8 @@ import type { RunView } from '../../../pictures/timeline/run-view.ts';
 import { isIn } from '../../../pictures/timeline/spans.ts';
 import { type Setup } from '../build/setup.ts';
 import { wholeRun, writesIn, strayWrites, falseBeliefs, timesOf, holdersOf, atWork, jobsDone } from './event-times.ts';
-import { resourceName, describeWriting, isNamedStore } from './wording.ts';
+import { strayCalls } from './gated-calls.ts';
+import { heldThing, resourceName, describeWriting, isNamedStore } from './wording.ts';
 import type { Counter } from '../parse/events.ts';
 import { formatList } from '../../../text/sentence.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
@@ -37,7 +38,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
   const resource = resourceName(setup);
   const what = resource === undefined ? '' : ` ${resource}`;
   const writes = (isAccepted: boolean) => writesIn(run, setup).filter((write) => write.isAccepted === isAccepted);
-  const described = (some: readonly ResourceWrite[], predicate: string) =>
+  const described = (some: readonly { atMs: number; who: string }[], predicate: string) =>
     some.map(({ atMs, who }) => ({ atMs, says: `${nameOf(who)} ${predicate}` }));
   switch (id) {
     case 'write':
@@ -54,12 +55,14 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
     case 'refusedWrite':
       return described(writes(false), 'is refused, since the token is too old');
     case 'strayWrite':
-      return described(strayWrites(run, setup), `${describeWriting(setup)} without the lock`);
+      return described(strayWrites(run, setup), `${describeWriting(setup)} without ${heldThing(setup)}`);
+    case 'strayCall':
+      return described(strayCalls(run, setup), `calls without ${heldThing(setup)}`);
     case 'falseHolder':
     case 'falseLeader':
       return falseBeliefs(run, setup, part).map(({ who, fromMs, toMs }) => {
-        const lost = id === 'falseLeader' ? 'no longer leads' : 'has lost the lock';
-        return { atMs: fromMs, toMs, says: `${nameOf(who)} ${lost} and doesn’t know it` };
+        const lost = id === 'falseLeader' ? 'no longer leads' : `has lost ${heldThing(setup)}`;
+        return { atMs: fromMs, toMs, culprit: who, says: `${nameOf(who)} ${lost} and doesn’t know it` };
       });
     case 'charge': {
       const who = participantOf(setup.served ?? '');

@@ -49,7 +49,7 @@ interface Recovery {
 }
 
 /** Where calls wait for a worker, or for their turn under the callers' own limits. */
-export const queueMachines: readonly string[] = ['queue', 'bulkhead', 'limiter'];
+export const queueMachines: readonly string[] = ['queue', 'bulkhead', 'limiter', 'turns'];
 
 /** How many calls wait at each of these times, which are in order. */
 export function backlogsAt(timesMs: readonly number[], { trace }: RunView, machines = queueMachines): number[] {

@@ -11,6 +11,7 @@ const harmfulCounts: Partial<Record<Counter['id'], number>> = {
   deadlock: 1,
   failedCall: 1,
   throttledCall: 1,
+  strayCall: 1,
   charge: 2,
 };
 

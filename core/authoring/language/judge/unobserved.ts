@@ -13,6 +13,7 @@ const serverCounters: readonly Counter['id'][] = [
   'holder',
   'leader',
   'strayWrite',
+  'strayCall',
   'falseHolder',
   'falseLeader',
   'deadlock',

@@ -17,7 +17,7 @@ import { failedCallsIn, whyMissed, whyNoFailure, whyTooEarly, whyUnmet } from '.
 import type { TimedFault } from './next-fault.ts';
 import { lockHarms } from '../parse/events.ts';
 import { typedName } from '../parse/spellings.ts';
-import { nameInSentence } from './wording.ts';
+import { heldThing, nameInSentence } from './wording.ts';
 
 /** A script, and its run if it has no diagnostics. */
 export interface JudgedScript {
@@ -215,10 +215,10 @@ function adviceToHit({ type, targets, forMs }: TimedFault['fault'], setup: Setup
   if (forMs === 0 && ['pause', 'partition', 'delay'].includes(type)) return 'Give the fault a duration.';
   if (type === 'drop' || type === 'delay')
     return 'Put the fault before a message that is sent, and name the sender first.';
-  if (setup.holds === undefined) return adviceToMeetCall;
+  if (setup.holds === undefined || targets.includes(calledName(setup) ?? '')) return adviceToMeetCall;
   if (setup.holds === 'registrar') return usualAdvice['fault-hits-nothing'];
   const client = targets.find((name) => setup.names.includes(name));
-  const event = `${client === undefined ? 'somebody' : typedName(client, setup)} ${setup.holds === 'election' ? 'leads' : 'holds the lock'}`;
+  const event = `${client === undefined ? 'somebody' : typedName(client, setup)} ${setup.holds === 'election' ? 'leads' : `holds ${heldThing(setup)}`}`;
   return `Move the fault, or tie it to an event, as in “when ${event}: …”.`;
 }
 
@@ -301,7 +301,8 @@ function whyPointless(claim: Assertion, setup: Setup): string | undefined {
   const isCaller = clientsIn(setup).includes(who) || !setup.names.includes(who);
   if (!isCaller && (does === 'succeed' || does === 'giveUp'))
     return `Only a caller succeeds or fails, and ${nameInSentence(who, setup)} isn’t one.`;
-  const canLast = (isState === true && !setup.sources) || ['lead', 'succeed', 'giveUp', 'open', 'close'].includes(does);
+  const canLast =
+    (isState === true && !setup.sources) || ['hold', 'lead', 'succeed', 'giveUp', 'open', 'close'].includes(does);
   const isAlways = 'how' in claim && claim.how === 'always';
   return isAlways && !canLast ? 'That happens at an instant, so it can’t always be true.' : undefined;
 }
@@ -319,7 +320,7 @@ function isOver({ bound }: Assertion, { atMs }: { atMs: number }, run: RunView, 
 }
 
 const troubles: readonly string[] = [
-  ...[...lockHarms, 'refusedWrite', 'failedCall', 'refusedCall', 'throttledCall'],
+  ...[...lockHarms, 'refusedWrite', 'failedCall', 'refusedCall', 'throttledCall', 'strayCall'],
   ...['lose', 'expire', 'giveUp', 'refuse', 'missing', 'open', 'throttle', 'wait'],
 ];
 

@@ -142,8 +142,8 @@ test.each([
     'ana and bo take /a on Redis, work 12 s | expect fewer than 2 hold the lock',
     /^Only technically.* Ana is a false holder/,
   ],
-  [`${worksOn} | expect at most 2 holders`, /^Only technically.* Ana works on without the lock from 14 s/],
-  [`${worksOn} | expect no false holder`, /^Only technically.* Ana works on without the lock/],
+  [`${worksOn} | expect at most 2 holders`, /^Not true. Ana, Bo and Cy all act as holder from 14 s/],
+  [`${worksOn} | expect no false holder`, /^Only technically.* Ana works on without a permit/],
 ])('a verdict hides no split brain, and invents none: %s', (text, says) => {
   expect(verdictOn(text)).toMatch(says);
 });

@@ -9,7 +9,7 @@ import { harmsOf } from './harms.ts';
 import { lostRace } from './lost-race.ts';
 import { counters, lockHarms, type Counter } from '../parse/events.ts';
 import { occurrences, tallyOf } from './occurrences.ts';
-import { formatInterval } from './wording.ts';
+import { formatInterval, heldThing } from './wording.ts';
 import { coverageOf, type JudgedScript, type Untested } from './untested.ts';
 import { combine, holdsUnless, notTested, summaryOf, type Verdict } from '../../../text/verdict.ts';
 import type { RunView } from '../../../pictures/timeline/run-view.ts';
@@ -134,8 +134,8 @@ function troubleIn(run: RunView, setup: Setup): Remark | undefined {
 
 /** Calls and payments that failed for their caller. */
 function failures(run: RunView, setup: Setup): Remark | undefined {
-  const { names, holds, served } = setup;
-  if (holds !== undefined || served === undefined) return undefined;
+  const { names, served } = setup;
+  if (served === undefined) return undefined;
   const calls = tallyOf('failedCall', run, setup)!;
   if (calls.count > 0) {
     const isRefused = occurrences({ id: 'refusedCall' }, run, setup).length > 0;
@@ -181,7 +181,7 @@ function lossIn(run: RunView, setup: Setup): Remark | undefined {
 
 /** A participant that got the lock but didn't finish its work. */
 function unfinished(run: RunView, setup: Setup): Remark | undefined {
-  if (setup.holds !== 'lock') return undefined;
+  if (setup.holds !== 'lock' || setup.served) return undefined;
   const jobs = jobsDone(run, setup);
   const who = setup.names.find((name) => !jobs.some((job) => job.who === name));
   if (who === undefined) return undefined;
@@ -200,7 +200,10 @@ export function worstCounted(run: RunView, setup: Setup, ids: readonly Counter['
     if (counter.id === 'charge' && second)
       return { says: `The same order is paid ${all.length} times.`, offer: `expect ${all.length} ${counter.plural}` };
     if (!first || !isMeant) continue;
-    return { says: `${run.capitalize(first.says)}.`, offer: `expect a ${counter.singular}` };
+    return {
+      says: `${run.capitalize(first.says)}.`,
+      offer: `expect a ${counter.singular.replace('the lock', heldThing(setup))}`,
+    };
   }
   return undefined;
 }
@@ -209,11 +212,11 @@ export function worstCounted(run: RunView, setup: Setup, ids: readonly Counter['
 export function emptyHanded(run: RunView, setup: Setup): Remark | undefined {
   const { names, holds } = setup;
   const neverHolds = (who: string) => timesOf({ who, does: 'hold' }, run, setup).length === 0;
-  const without = holds === 'lock' && names.length <= 6 && names.find(neverHolds);
+  const without = holds === 'lock' && !setup.served && names.length <= 6 && names.find(neverHolds);
   if (without)
     return {
-      says: `${run.nameOf(without)} never gets the lock.`,
-      offer: `expect ${typedName(without, setup)} never holds the lock`,
+      says: `${run.nameOf(without)} never gets ${heldThing(setup)}.`,
+      offer: `expect ${typedName(without, setup)} never holds ${heldThing(setup)}`,
     };
   return holds === 'registrar' ? absence(run, setup, ({ toMs }) => toMs === Infinity) : undefined;
 }

@@ -23,13 +23,13 @@ export function describeEvent(event: ScriptEvent, setup: Setup): { does: string;
   const subject = isBreaker ? 'The breaker' : displayName(who, setup.naming);
   const name = count || (who === 'somebody' && !isBreaker) ? capitalize(who) : subject;
   const words = {
-    hold: setup.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
+    hold: `has ${path !== undefined && (setup.permits === 1 || setup.paths!.length > 1) ? path : heldThing(setup)}`,
     write: describeWriting(setup),
     lead: 'leads',
-    lose: setup.holds === 'election' ? 'loses the lead' : 'loses the lock',
+    lose: setup.holds === 'election' ? 'loses the lead' : `loses ${heldThing(setup)}`,
     expire: 'loses the session',
     giveUp: 'gives up',
-    letGo: 'lets go of the lock',
+    letGo: `lets go of ${heldThing(setup)}`,
     done: 'is done',
     refuse: 'is refused',
     findable: 'is listed',
@@ -49,6 +49,9 @@ export function describeEvent(event: ScriptEvent, setup: Setup): { does: string;
   if (count) return { does, never: `It never happens that ${who}${does.slice(name.length)}` };
   return { does, never: `${name} ${never}${again}` };
 }
+
+/** What a client holds. */
+export const heldThing = ({ permits }: Setup): string => (permits > 1 ? 'a permit' : 'the lock');
 
 /** A name in the middle of a sentence: `Ana`, `the bank`. */
 export function nameInSentence(who: string, { names, naming, spellings }: Setup): string {

@@ -153,7 +153,10 @@ function parseAmount(tokens: readonly Token[]): Amount {
 }
 
 function findCounter({ rest, least, most }: Amount): Counter | undefined {
-  const phrase = rest.map(({ text }) => text).join(' ');
+  const phrase = rest
+    .map(({ text }) => text)
+    .join(' ')
+    .replace('a permit', 'the lock');
   const counter = counters.find(({ singular, plural }) => phrase === singular || phrase === plural);
   // `no leader` and `a leader` could be about any instant, or about the whole run.
   const isVague =

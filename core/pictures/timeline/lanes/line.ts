@@ -39,7 +39,11 @@ export function inLine(who: string): LaneOf {
  * A thin row for each contender, in the order in which they get the lock. A contender's first `getChildren` finds its
  * place and the last one finds that it is first. Those in between are wasted, and get a mark.
  */
-export function waitingLine(id: string, name: string): LaneOf {
+export function waitingLine(
+  id: string,
+  name: string,
+  words = { role: 'holds the lock', waiting: 'waits for the lock' },
+): LaneOf {
   return (run) => {
     const locks = new Set(stepsOf(run.trace, 'lock').map(({ actor }) => actor));
     const all = [...locks].flatMap((lock): CallerTurn[] => {
@@ -53,9 +57,9 @@ export function waitingLine(id: string, name: string): LaneOf {
         effects.some((effect) => textOf(effect['request'], 'op') === 'getChildren'),
       );
       const wasted = looks.slice(1, fromMs < run.endMs ? -1 : undefined);
-      const waits = { tone: 'waits', says: 'waits for the lock' } as const;
+      const waits = { tone: 'waits', says: words.waiting } as const;
       return [{ askedMs: asked.atMs, fromMs, toMs, wastedMs: wasted.map(({ atMs }) => atMs), waits }];
     });
-    return { id, name, ...turns(all, 'holds the lock'), counts: 'wasted looks' };
+    return { id, name, ...turns(all, words.role), counts: 'wasted looks' };
   };
 }

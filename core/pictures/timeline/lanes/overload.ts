@@ -1,7 +1,7 @@
 import { requestsIn } from '../../../analysis/facts/calls.ts';
 import { callOfTry, callOutcomes, throttlesOf, type CallOutcome } from '../../../analysis/facts/overload.ts';
 import { joinIntervals } from '../../../analysis/facts/intervals.ts';
-import { stepsOf } from '../../../analysis/facts/steps.ts';
+import { recordsOfKind, stepsOf } from '../../../analysis/facts/steps.ts';
 import type { Mark, Span } from '../timeline.ts';
 import type { LaneOf } from '../run-view.ts';
 import { during, ground, inTurn } from '../spans.ts';
@@ -29,13 +29,31 @@ export function callRows(id: string, name: string, sources: readonly string[]): 
     const marks = throttlesOf(trace).flatMap(({ atMs, call }): Mark[] =>
       rows.has(call) ? [{ row: rows.get(call)!, atMs, look: 'tick', tone: 'harm', says: 'a try is throttled' }] : [],
     );
+    const firstTriesMs = new Map(
+      recordsOfKind(trace, 'send')
+        .filter(({ message }) => message.type === 'call')
+        .map(({ message, atMs }): [string, number] => [callOfTry(textOf(message, 'call') ?? ''), atMs])
+        .reverse(),
+    );
     const lastMs = Math.max(1000, ...calls.map(({ fromMs, toMs }) => (toMs < Infinity ? toMs : fromMs)));
     const leastMs = leastShare * Math.min(endMs, lastMs);
     const spans = calls.flatMap((call, row): Span[] => {
       const { fromMs, toMs, result } = call;
       const waits: Span = { row, fromMs, toMs, look: 'thin', tone: 'waits', label: 'waits', says: 'waits' };
       const says = result === 'failed' ? 'fails' : 'gets no answer';
-      if (isLost(call)) return [{ ...waits, toMs: Math.max(toMs, fromMs + leastMs), tone: 'harm', label: says, says }];
+      if (isLost(call)) {
+        // Until its first try, a call only waits for its turn.
+        const triedMs = Math.min(toMs, firstTriesMs.get(call.id) ?? (toMs < Infinity ? toMs : fromMs));
+        const lost: Span = {
+          ...waits,
+          fromMs: triedMs,
+          toMs: Math.max(toMs, triedMs + leastMs),
+          tone: 'harm',
+          label: says,
+          says,
+        };
+        return triedMs > fromMs ? [{ ...waits, toMs: triedMs }, lost] : [lost];
+      }
       if (result === 'pending') return [waits];
       const servedMs = Math.min(toMs, lastWork.get(call.id)?.fromMs ?? toMs);
       return [

@@ -4,14 +4,17 @@ import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { ground } from '../../../../pictures/timeline/spans.ts';
 import type { Setup } from '../setup.ts';
 
-export function withContenders(figure: Timeline, { holds, names, paths = [], permits }: Setup, run: RunView): Timeline {
+export function withContenders(figure: Timeline, setup: Setup, run: RunView): Timeline {
+  const { holds, names, paths = [], permits } = setup;
   const harmers = new Set(figure.arrows.flatMap(({ from, tone }) => (tone === 'harm' ? from : [])));
-  const isContender = ({ id }: Lane): boolean => names.includes(id);
+  const isContender = ({ id }: Lane): boolean => names.includes(id) && (!setup.served || `${id}/lock` in setup.actors);
   const lanes = figure.lanes.map((lane) =>
-    isContender(lane) ? withEndings(withBeliefs(lane, holds, harmers.has(lane.id)), holds, run) : lane,
+    isContender(lane) ? withEndings(withBeliefs(lane, setup, harmers.has(lane.id)), setup, run) : lane,
   );
   const overlaps = figure.bands.map((band) =>
-    holds === 'lock' && bothWork(band, lanes) ? { ...band, label: 'both work at once', short: 'both work' } : band,
+    holds === 'lock' && permits === 1 && bothWork(band, lanes)
+      ? { ...band, label: 'both work at once', short: 'both work' }
+      : band,
   );
   const takeTurns = holds === 'election' || (holds === 'lock' && paths.length === 1 && permits === 1);
   const gaps = takeTurns
@@ -21,18 +24,23 @@ export function withContenders(figure: Timeline, { holds, names, paths = [], per
 }
 
 /** A false belief has the colour of harm if it does any. */
-function withBeliefs(lane: Lane, holds: Setup['holds'], doesHarm: boolean): Lane {
+function withBeliefs(lane: Lane, { holds, permits }: Setup, doesHarm: boolean): Lane {
   const spans = lane.spans.map((span): Span => {
     const isAwake = span.look === 'bar';
-    const words = holds === 'lock' ? lockWords(span) : holds === 'registrar' && isAwake ? serviceWords(span) : {};
+    const words =
+      holds === 'lock'
+        ? lockWords(span, permits > 1 ? 'permit' : 'lock')
+        : holds === 'registrar' && isAwake
+          ? serviceWords(span)
+          : {};
     return { ...span, ...words, ...(span.wrong && doesHarm && { tone: 'harm' }) };
   });
   return { ...lane, spans };
 }
 
-function lockWords({ look, wrong, short }: Span): Partial<Span> {
+function lockWords({ look, wrong, short }: Span, what: string): Partial<Span> {
   if (look !== 'bar') return {};
-  if (wrong) return { label: 'still works, unaware that its lock is gone', short: 'still works, no lock' };
+  if (wrong) return { label: `still works, unaware that its ${what} is gone`, short: `still works, no ${what}` };
   return { short: short ?? 'holds' };
 }
 
@@ -42,7 +50,7 @@ function serviceWords({ wrong }: Span): Partial<Span> {
 }
 
 /** A dead process gets a bar in place of its cross and its bracket, and so does a false leader that has found out. */
-function withEndings(lane: Lane, holds: Setup['holds'], { instant, endMs }: RunView): Lane {
+function withEndings(lane: Lane, { holds, permits }: Setup, { instant, endMs }: RunView): Lane {
   // One that is asked to stop has words of its own.
   const deaths = lane.marks.filter(({ look, says }) => look === 'cross' && says === undefined);
   const diesAt = (atMs: number): boolean => deaths.some((death) => death.atMs === atMs);
@@ -54,7 +62,7 @@ function withEndings(lane: Lane, holds: Setup['holds'], { instant, endMs }: RunV
     const down = { ...span, look: 'gap', isTimed: true } as const;
     if (span.toMs < endMs) return { ...down, label: 'down' };
     const hasLock = holds === 'lock' && before.tone === 'holds' && !before.wrong;
-    const remark = hasLock && { remark: 'it never releases the lock' };
+    const remark = hasLock && { remark: `it never releases ${permits > 1 ? 'its permit' : 'the lock'}` };
     return { ...down, label: `killed at ${instant(span.fromMs)}`, short: 'killed', ...remark };
   });
   const isDrawn = (atMs: number): boolean => spans.some(({ look, fromMs }) => look === 'gap' && fromMs === atMs);

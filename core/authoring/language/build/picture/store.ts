@@ -5,10 +5,11 @@ import type { RunView } from '../../../../pictures/timeline/run-view.ts';
 import { during, ground, inTurn, isIn, laneUntil } from '../../../../pictures/timeline/spans.ts';
 import { findInAny, type Participants } from '../participants.ts';
 
-export function withStore(figure: Timeline, { clients }: Participants, run: RunView): Timeline {
+export function withStore(figure: Timeline, { clients, resources }: Participants, run: RunView): Timeline {
   const everyMs = findInAny(clients, 'write')?.everyMs;
   if (everyMs !== undefined) return withSteadyWrites(figure, everyMs, run);
-  return { ...figure, lanes: withStoreBetweenRivals(figure), arrows: withUnguardedWrites(figure) };
+  const held = (findInAny(resources, 'permit')?.count ?? 1) > 1 ? 'a permit' : 'the lock';
+  return { ...figure, lanes: withStoreBetweenRivals(figure), arrows: withUnguardedWrites(figure, held) };
 }
 
 /** Where leaders keep writing, the store's bars say who does, in place of an arrow for each write. */
@@ -40,13 +41,13 @@ function withSteadyWrites(figure: Timeline, everyMs: number, { trace, endMs }: R
 }
 
 /** Labels the writes that a participant sends after losing its lock, and that have no label for worse. */
-function withUnguardedWrites({ lanes, arrows }: Timeline): Arrow[] {
+function withUnguardedWrites({ lanes, arrows }: Timeline, held: string): Arrow[] {
   const lapses = new Map(lanes.map(({ id, spans }) => [id, spans.filter(({ wrong }) => wrong)]));
   return arrows.map((arrow) => {
     const isPlainWrite = arrow.to === 'resource' && arrow.tone === 'calls' && arrow.label === undefined;
     // A write is often the last thing that a holder does, and times are rounded.
     const isUnguarded = isPlainWrite && isIn(lapses.get(arrow.from) ?? [], arrow.sentMs - 1);
-    return isUnguarded ? { ...arrow, tone: 'waits', label: 'writes without the lock' } : arrow;
+    return isUnguarded ? { ...arrow, tone: 'waits', label: `writes without ${held}` } : arrow;
   });
 }
 

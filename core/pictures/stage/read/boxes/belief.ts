@@ -4,7 +4,7 @@ import type { Status } from '../../stage.ts';
 import type { Track } from '../../track.ts';
 import type { ByMachine } from '../../../../machines/catalogue.ts';
 import type { Feed } from '../../../../trace/feed.ts';
-import { textOf } from '../../../../trace/fields.ts';
+import { numberOf, textOf } from '../../../../trace/fields.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import { type Cast, type Member, spansOf } from '../cast.ts';
 import { derived, latest, trackOf } from '../open-tracks.ts';
@@ -60,7 +60,8 @@ function judgedBelief(feed: Feed, cast: Cast, member: Member): Track<Status> {
   });
   const belief = beliefWords[member.machine]!;
   const isIdle = trackOf(feed, member.steps, ({ to }) => belief === beliefWords.lock && to === 'idle');
-  const words = believing(belief, belief.length > longestShort ? 'I hold it' : belief);
+  const said = (numberOf(member.input, 'permits') ?? 1) > 1 ? beliefWords.semaphore! : belief;
+  const words = believing(said, said.length > longestShort ? 'I hold it' : said);
   const beliefs = derived(feed, [states, isIdle, truth, isClosing, hangs], (): Status | undefined => {
     const [state, fact] = [latest(states), latest(truth)];
     if (latest(isIdle)) return { text: latest(isClosing) ? 'is done' : 'is idle', tone: 'done' };

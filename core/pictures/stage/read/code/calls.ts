@@ -320,8 +320,10 @@ export function gateCode(program: Program): Lines {
   const lock = lockOf(program, 'gate');
   const { totalCalls = 1 } = inputOf(program.own, 'retry') ?? {};
   const tries = totalCalls > 1 ? [`tries=${isLimit(totalCalls) ? totalCalls : 'inf'}`] : [];
+  const { stopsOn } = inputOf(program.own, 'gate')!;
   return [
-    { text: acquireText(program, lock), at: states('gate', 'waiting') },
+    stopsOn !== 'nothing' && { text: `stop_when(${stopsOn === 'doubt' ? 'IN_DOUBT' : 'LOST'})` },
+    { text: acquireText(program, lock), at: states('gate', 'waiting', 'rejoining') },
     { text: callText(program, 'retry', tries).map((call) => `try: ${call}`), at: states('gate', 'calling') },
     { text: `finally: ${releaseText(program, lock)}`, at: states('gate', 'leaving') },
   ];
@@ -480,12 +482,17 @@ export function timeoutCode(program: Program): Lines {
 }
 
 export function askerCode(program: Program): Lines {
-  const { patienceMs, cancels } = inputOf(program.own, 'asker')!;
+  const { patienceMs, cancels, calls = 1 } = inputOf(program.own, 'asker')!;
   const timeout = isLimit(patienceMs) ? [`wait=${seconds(patienceMs)}`] : [];
+  const indent = calls > 1 ? '  ' : '';
   return [
-    { text: callText(program, 'asker', timeout).map((call) => `try: ${call}`), at: states('asker', 'waiting') },
-    { text: `except Timeout: ${cancels ? 'cancel()' : 'leave()'}`, at: states('asker', 'gone') },
-    { text: 'except Error: fail()', at: states('asker', 'failed') },
+    calls > 1 && { text: `for _ in range(${calls}):` },
+    {
+      text: callText(program, 'asker', timeout).map((call) => `${indent}try: ${call}`),
+      at: states('asker', 'waiting'),
+    },
+    { text: `${indent}except Timeout: ${cancels ? 'cancel()' : 'leave()'}`, at: states('asker', 'gone') },
+    { text: `${indent}except Error: fail()`, at: states('asker', 'failed') },
   ];
 }
 

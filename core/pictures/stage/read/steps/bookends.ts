@@ -50,7 +50,7 @@ export function firstSentence(cast: StageCast, wires: readonly StageWire[]): str
   const [machines = [], usual, guard] = purposes.find(([ids]) => areMany(running(...ids))) ?? [];
   const purpose = machines.some((id) => cast.addressesOf(id).some(cast.hasPermits)) ? sharePermits : usual;
   if (purpose !== undefined) {
-    const keepers = list(services.filter((box) => !running('model').includes(box)));
+    const keepers = list(services.filter((box) => !running('model', 'flakyService').includes(box)));
     const where = keepers === '' ? '' : ` ${running('leaseGrantor').length > 0 ? 'from' : 'in'} ${keepers}`;
     const guarded = guard && purpose === usual ? list(running('resource')) : '';
     return `${list(running(...machines))} ${purpose}${where}.${guarded && ` The ${guard!} is meant to protect ${guarded}.`}${limit}`;

@@ -33,7 +33,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
   const caller = callerOf(feed, cast, members);
   const holder = cast.hanging?.includes(role.id) && members.find(({ machine }) => machine === 'lockHolder');
   const plain = statusOf(feed, cast, role, speakers, caller.status);
-  const spoken = holder ? withTimeouts(feed, holder, plain) : plain;
+  const spoken = holder ? withTimeouts(feed, holder, plain) : withFalseBelief(feed, cast, members, plain);
   const alive =
     cast.isStory && speakers[0]!.machine === 'program' ? programStatus(feed, cast, members, spoken) : spoken;
   const isDead = deathsOf(feed, speakers[0]!.steps, role.id);
@@ -44,6 +44,14 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
   const [own] = members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []);
   const parts = own ? [own] : libraryParts(feed, cast, role.id, members);
   return { status, parts: parts.length > 0 ? parts : caller.parts, ...bookOf(feed, cast, speakers[0]!) };
+}
+
+/** The card of a caller under a lock tells of its call, unless the caller is wrong about that lock. */
+function withFalseBelief(feed: Feed, cast: Cast, members: readonly Member[], status: Track<Status>): Track<Status> {
+  const locks = members.filter(({ machine }) => machine in beliefWords);
+  if (locks.length !== 1 || !members.some(({ machine }) => machine === 'gate')) return status;
+  const belief = beliefOf(feed, cast, locks);
+  return derived(feed, [status, belief], () => (latest(belief)?.isFalse ? latest(belief) : latest(status)));
 }
 
 /** A card shows the first part that its machines have. */
