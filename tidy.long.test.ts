@@ -143,7 +143,7 @@ const table: Record<string, Row> = {
   'core/pictures/views/*': { may: inCore('text painters') },
   'core/simulator/cast': { may: inCore('collections machines'), types: inCore('trace kernel scenario') },
   'core/authoring/design/diagram': {
-    may: inCore('collections trace machines text facts painters readers'),
+    may: inCore('collections trace machines text facts check painters readers'),
     types: ['core/authoring/design'],
   },
   'core/pictures/drawings/*': { may: inCore('collections zk trace machines text facts painters readers') },

@@ -70,9 +70,10 @@ function freezeOrThaw(kernel: Kernel, { change, fault }: FaultRecord): void {
   const { type, process } = fault;
   if (typeof process !== 'string') return;
   if (change === 'begins' && (type === 'pause' || type === 'kill')) kernel.freeze(process);
-  if (change !== 'ends' || type !== 'pause') return;
-  kernel.thaw(process);
-  if (fault['first'] === 'timers') kernel.holdBack(process);
+  if (change === 'ends' && type === 'pause') {
+    kernel.thaw(process);
+    if (fault['first'] === 'timers') kernel.holdBack(process);
+  }
 }
 
 function isJoin(record: TraceRecord): boolean {

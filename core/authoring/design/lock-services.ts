@@ -1,11 +1,12 @@
 /** What `zk.lock` and `zk.semaphore` do for a design, which the author's own library may not do. */
 
+import { recipeAddress } from '../../machines/program/protocol.ts';
+import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StepRecord, TraceRecord } from '../../trace/record.ts';
 import { codeEffects } from './code-effects.ts';
 import type { DesignRun } from './design.ts';
 import { nameOf } from './findings.ts';
-import { gatesOfSteps } from './gates.ts';
 
 const rawCalls = 'if your library doesn’t, write its steps with zk.create and zk.delete.';
 
@@ -27,11 +28,9 @@ export interface LockService {
 /** @returns what the lock has done about the requests that failed in this run. */
 export function lockServices({ plan, records }: DesignRun): LockService[] {
   const recoveries = records.filter(recoversFromLoss).filter((step) => !endsInExpiry(records, step));
-  if (recoveries.length === 0) return [];
-  const gates = gatesOfSteps(records);
   const services = recoveries.map((step) => {
     const who = participantOf(step.actor);
-    const recipe = gates.get(step.seq)?.amongOthers ?? 'lock';
+    const recipe = recipeOf(records, step);
     const relies = `This relies on zk.${recipe}, which ${serviceIn(step, nameOf(plan, who))}`;
     const line = lineOfCall(records.slice(0, step.seq), who, step.to === 'releasing' ? 'release' : recipe);
     return { line, remark: `${relies}.`, warning: `${relies}; ${rawCalls}` };
@@ -55,6 +54,17 @@ function endsInExpiry(records: readonly TraceRecord[], { actor, seq }: StepRecor
         (record.event.type === 'connected' || record.event.type === 'expired'),
     );
   return next?.event.type === 'expired';
+}
+
+/** @returns the method that started this step's machine. Another call may have used its address before. */
+function recipeOf(records: readonly TraceRecord[], { actor, seq }: StepRecord): string {
+  const who = participantOf(actor);
+  const inputs = records
+    .slice(0, seq)
+    .filter((record) => participantOf(record.actor) === who)
+    .flatMap(codeEffects)
+    .flatMap((effect) => ('slot' in effect && recipeAddress(who, 'lock', effect.slot) === actor ? [effect.input] : []));
+  return textOf(inputs.at(-1), 'amongOthers') ?? 'lock';
 }
 
 function serviceIn({ to }: StepRecord, name: string): string {

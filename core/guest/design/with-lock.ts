@@ -2,7 +2,7 @@
 
 import { designOptions } from '../../machines/program/design-options.ts';
 import { zookeeperId } from '../../machines/program/design-protocol.ts';
-import { holdingName, type Gate } from '../../node/client/holding-name.ts';
+import { holdingName, type GateAddress } from '../../node/client/holding-name.ts';
 import type { Lock } from '../../node/client/lock.ts';
 import { isMistake, namedError } from '../errors.ts';
 import { optionalTime, parseDelay, validCallback, validCount, validOptions } from './arguments.ts';
@@ -40,7 +40,7 @@ function policyError(error: string, definite: boolean, reason: string): Error {
   return drawn(namedError('PolicyError', `${error}: ${reason}`, { error, definite }));
 }
 
-function acquire(gate: Gate, withinMs: number | undefined): Promise<Lock> {
+function acquire(gate: GateAddress, withinMs: number | undefined): Promise<Lock> {
   const { path, permits } = gate;
   const failure = (error: string, detail = ''): Error =>
     policyError(error, true, `did not get ${holdingName(gate)}${detail}`);
@@ -63,7 +63,7 @@ function acquire(gate: Gate, withinMs: number | undefined): Promise<Lock> {
 }
 
 /** Rejects as soon as the lock is in doubt, but releases the lock only when the work has stopped. */
-function whileHeld(lock: Lock, gate: Gate, work: AuthorFunction): Promise<unknown> {
+function whileHeld(lock: Lock, gate: GateAddress, work: AuthorFunction): Promise<unknown> {
   const here = resumedHere();
   const certain = new AbortController();
   const { signal } = certain;

@@ -9,14 +9,14 @@ import {
 } from '../../../analysis/facts/recording/periods.ts';
 import { groupBy } from '../../../collections/group-by.ts';
 import { narrator, zookeeperId } from '../../../machines/program/design-protocol.ts';
+import { recipeAddress, type SpawnRecipe } from '../../../machines/program/protocol.ts';
 import { expiryText, holderWords, standingLegend } from '../../../pictures/sequence/rows/wording.ts';
-import { textOf } from '../../../trace/fields.ts';
+import { numberOf, textOf } from '../../../trace/fields.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
 import type { ZnodeRecord } from '../../../trace/record.ts';
-import { gatesOfSteps } from '../gates.ts';
 import { type DiagramDraft, type DraftBar, type DraftRow, landmark, noteAt } from './draft.ts';
 import type { FaultDraft } from './faults.ts';
-import { type DiagramSource, earliest, pointOf, searchBy } from './source.ts';
+import { type DiagramSource, earliest, pointOf, type RunPoint, searchBy } from './source.ts';
 
 export function readSessions(source: DiagramSource, faults: FaultDraft): DiagramDraft {
   const { records, marks, nameOf } = source;
@@ -150,8 +150,12 @@ interface LockChange extends RecordPlace {
 }
 
 /** A holder that wakes up from a long freeze doubts from its first turn on, which comes before its machine's step. */
-function lockChanges({ records, steps }: DiagramSource): LockChange[] {
-  const gates = gatesOfSteps(records);
+function lockChanges({ effects: codeEffects, steps }: DiagramSource): LockChange[] {
+  // The next call may reuse a machine's address for another lock.
+  const spawns = searchBy(
+    (codeEffects('spawn') as RunPoint[]).filter((spawn): spawn is RunPoint & SpawnRecipe => 'slot' in spawn),
+    ({ who, slot }) => recipeAddress(who, 'lock', slot),
+  );
   const changes = steps('lock').flatMap(({ actor, atMs, seq, effects, event }) =>
     [...(event.type === 'release' ? [{ type: 'released' }] : []), ...effects]
       .filter(({ type }) => type in standings)
@@ -161,7 +165,7 @@ function lockChanges({ records, steps }: DiagramSource): LockChange[] {
         seq,
         look: standings[effect.type],
         path: textOf(effect, 'path'),
-        permits: gates.get(seq)?.permits,
+        permits: numberOf(spawns.before(actor, seq)?.input, 'permits'),
       })),
   );
   const byLock = searchBy(changes, ({ actor }) => actor);
