@@ -27,9 +27,9 @@ const otherNames: Record<NameRead['kind'], string> = {
   state: 'database ensemble model phone resource service warehouse cut doubting frozen half-open hangs',
   // Faults, decisions, the messages between servers, and the events of scenarios, the kernel and XState.
   type: 'drop expire kill pause turn flush flushed delivered exit start-of-run xstate after',
-  // A machine's recorded values, an exercise's values, and the fields of pictures' own data.
+  // A machine's recorded values, an exercise's values, the fields that a recording adds, and those of pictures' own data.
   field:
-    'waiting customers today altered arrivedMs deed does dueMs fill inProgress isError isReply owner panel participant party seq session',
+    'waiting customers today altered arrivedMs deed does dueMs fill inProgress isError isReply lock owner panel participant party seq session within',
 };
 
 function unchecked(file: string, source: string): string[] {

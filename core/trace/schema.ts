@@ -17,7 +17,7 @@ const json = v.unknown() as v.GenericSchema<Json>;
 /** An event, an effect, a message, a fault: anything with a type, and fields of its own. */
 export const typedSchema: v.GenericSchema<Typed> = v.looseObject({ type: v.string() });
 
-const judgedRun = v.object({
+const recordingTally = v.object({
   calls: v.object({
     begun: count,
     succeeded: count,
@@ -81,7 +81,7 @@ export const headerSchema = v.object({
       locks: v.array(v.object({ path: v.string(), turns: count, machines: v.optional(v.array(name)) })),
       lock: v.optional(v.string()),
       pids: v.record(v.string(), v.array(count)),
-      judged: v.optional(judgedRun),
+      judged: v.optional(recordingTally),
     }),
   ),
   world: v.picklist(['sim', 'live', 'tap']),

@@ -20,8 +20,8 @@ import {
   type ZnodePeriod,
 } from './recording/lock.ts';
 import type { RecordedMachine } from './recording/machines.ts';
-import { outside, periodBetween, type RecordedPeriod, type RecordPlace } from './recording/periods.ts';
-import { processOf, type RecordedProcess } from './recording/process.ts';
+import { outside, periodBetween, type RecordPlace } from './recording/periods.ts';
+import { type FailurePeriod, processOf, type RecordedProcess } from './recording/process.ts';
 import { oncePerTrace, recordsOfKind } from './steps.ts';
 
 export interface RecordingFacts {
@@ -123,16 +123,17 @@ export function recordingAt({ header, records }: Trace, lock: string): Recording
 }
 
 /** @returns in order, the stretches with the kept failures of the lock that is shown, and of the calls. */
-function keptFailuresOf({ header: { recording }, records }: Trace, end: RecordPlace): RecordedPeriod[] {
+function keptFailuresOf({ header: { recording }, records }: Trace, end: RecordPlace): FailurePeriod[] {
   // The records at a failure's two ends belong to it, however their times were rounded.
   const marginMs = 1;
   return (recording?.judged?.failures ?? [])
     .filter(({ lock }) => lock === undefined || lock === recording!.lock)
-    .map(({ fromMs, toMs }) => {
+    .map(({ fromMs, toMs, lock }): FailurePeriod => {
       const from = records.findLast(({ atMs }) => atMs < fromMs - marginMs);
       const to = records.find(({ atMs }) => atMs > toMs + marginMs);
       const start = { atMs: Math.max(0, fromMs - marginMs), seq: from?.seq ?? -1 };
-      return periodBetween(start, to ? { atMs: toMs + marginMs, seq: to.seq } : end);
+      const period = periodBetween(start, to ? { atMs: toMs + marginMs, seq: to.seq } : end);
+      return { ...period, of: lock === undefined ? 'calls' : 'lock' };
     })
     .sort((a, b) => a.fromMs - b.fromMs);
 }

@@ -2,7 +2,7 @@
 
 import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
-import type { CallOutcome } from './call-outcome.ts';
+import type { CallEnding } from './call-outcome.ts';
 import { periodOf, service, type Entry, type MachinePlace } from './entry.ts';
 import type { AbandonedLine, CallLine, Scope, TryLine } from './line.ts';
 import type { Scribe, Thread } from './machine-reader.ts';
@@ -66,7 +66,7 @@ export class Calls {
   }
 
   /** Counts a call at the message that ends it, so that the count doesn't depend on what is kept. */
-  count(thread: CallThread, call: string, { outcome }: CallOutcome, place: MachinePlace): void {
+  count(thread: CallThread, call: string, { outcome }: CallEnding, place: MachinePlace): void {
     if (thread.isCounted) return;
     if (call !== rootOf(call)) return void (thread.hasFailedTry ||= outcome !== 'ok');
     thread.isCounted = true;

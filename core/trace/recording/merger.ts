@@ -8,7 +8,7 @@
  * Each line is read once. A trace is built afresh every time, because a late line can change what earlier ones mean.
  */
 
-import type { JudgedRun, LockTally, RecordingGap, Trace } from '../record.ts';
+import type { RecordingTally, LockTally, RecordingGap, Trace } from '../record.ts';
 import { sequenceOf } from './contenders.ts';
 import type { KeptFailure } from './failures.ts';
 import { Histories } from './histories.ts';
@@ -197,7 +197,7 @@ function talliesOf({ tallies, forgotten }: LedgerReading, listed: readonly { pat
   return others.taken > 0 || others.gaps.length > 0 ? [...named, others] : named;
 }
 
-function periodsOf(failures: readonly KeptFailure[], zeroMs: number): JudgedRun['failures'] {
+function periodsOf(failures: readonly KeptFailure[], zeroMs: number): RecordingTally['failures'] {
   const since = (hostMs: number) => Math.max(0, Math.round((hostMs - zeroMs) * 1000) / 1000);
   return failures
     .map(({ fromMs, toMs, call, place }) => ({

@@ -42,6 +42,11 @@ export interface RecordedProcess {
   absences: (RecordedPeriod & { how: 'killed' | 'exited' })[];
 }
 
+/** A failure whose own records were all kept. */
+export interface FailurePeriod extends RecordedPeriod {
+  of: 'lock' | 'calls';
+}
+
 export interface ProcessRecords {
   name: string;
   cast: Omit<RecordedMachine, 'periods'>[];
@@ -50,8 +55,7 @@ export interface ProcessRecords {
   sends: RecordOf<'send'>[];
   faults: FaultPeriod[];
   gaps: GapPeriod[];
-  /** In order, the failures that were kept whole. */
-  failures: RecordedPeriod[];
+  failures: FailurePeriod[];
 }
 
 const beliefByState: Readonly<Record<string, LockBelief>> = {
@@ -80,16 +84,13 @@ export function processOf(
   const policySteps = steps.filter(({ actor }) => policies.has(actor));
   const locks = whole.filter(({ machine }) => machine === 'lock');
   const allCalls = foldNested(callsOf({ steps: policySteps, sends, policies, breaks }, end), locks);
-  const hiding = gaps
-    .flatMap((gap) => (gap.why === 'trimmed' ? outside([gap], failures) : gap))
-    .sort((a, b) => a.fromSeq - b.fromSeq);
-  const calls = callsOutside(allCalls, gapsFor(hiding, 'calls'));
+  const calls = callsOutside(allCalls, gapsHiding('calls', gaps, failures));
   const sessions = whole.flatMap(({ machine, periods }) => (machine === 'session' ? periods : []));
   const beliefs = whole.flatMap((own) => (own.machine === 'lock' ? beliefsOf(own, sessions) : []));
   return {
     name,
     machines,
-    beliefs: outside(beliefs, gapsFor(hiding, 'lock')).sort((a, b) => a.fromSeq - b.fromSeq),
+    beliefs: outside(beliefs, gapsHiding('lock', gaps, failures)).sort((a, b) => a.fromSeq - b.fromSeq),
     calls,
     tries: calls.flatMap(({ tries }) => tries).sort((a, b) => a.fromSeq - b.fromSeq),
     breakers: machines
@@ -102,6 +103,18 @@ export function processOf(
     gaps,
     absences,
   };
+}
+
+/** @param failures in order. What was trimmed during one belongs to other turns or calls, so it doesn't hide that failure. */
+function gapsHiding(
+  part: FailurePeriod['of'],
+  gaps: readonly GapPeriod[],
+  failures: readonly FailurePeriod[],
+): GapPeriod[] {
+  const whole = failures.filter(({ of }) => of === part);
+  return gapsFor(gaps, part)
+    .flatMap((gap) => (gap.why === 'trimmed' ? outside([gap], whole) : gap))
+    .sort((a, b) => a.fromSeq - b.fromSeq);
 }
 
 /** @returns the kind of gap that hides a machine's states. Only a gap in everything hides those of a session. */
