@@ -89,10 +89,10 @@ test.for([
     expect(watched.exit, watched.stderr).toBe(0);
 
     const saved = readFileSync(out, 'utf8');
-    const { holdings, expiries, overlaps, processes } = recordingOf(readTrace(saved));
+    const { holdings, expiries, account, processes } = recordingOf(readTrace(saved));
     expect(holdings.map(({ who }) => who)).toEqual([frozen, other]);
     expect(expiries.map(({ who }) => who)).toEqual([frozen]);
-    expect(overlaps.map(({ between }) => between.toSorted())).toEqual([['billing', 'reports']]);
+    expect(account.falseBeliefs).toMatchObject([{ who: frozen, meanwhile: [other], isOverLimit: true }]);
     const { freezes } = processes.find(({ name }) => name === frozen)!;
     expect(freezes.filter(({ fromMs, toMs }) => fromMs < expiries[0]!.atMs && expiries[0]!.atMs < toMs)).toHaveLength(
       1,
