@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { temporaryFolder } from '../../core/node/recording/temporary-folder.ts';
 import { disagreementsIn, report, withLog } from './disagreements.ts';
 import { keep } from './keep.ts';
-import { lapsesOf } from './lapses.ts';
+import { lapsesByReceipts, lapsesOf } from './lapses.ts';
 import { gatePlanOf, type Plan } from './plan.ts';
 import { play, type Played, type Venue } from './play.ts';
-import { storyIn, type Told, toldOf, type Words, wordsIn } from './told.ts';
+import { type ListedBelief, storyIn, type Told, toldOf, type Words, wordsIn } from './told.ts';
 import { witnessedServer } from './witnessed-server.ts';
 
 export interface GateRun extends Played, Told {
@@ -58,38 +58,50 @@ export async function gateRuns(seeds: readonly number[], venueOf = trialVenue): 
   }
 }
 
-/** Whether the logs prove a false belief, and `check` has told one. */
-export const hasFalseBelief = ({ truth, plan, words }: GateRun): boolean =>
-  storyIn(words['check']!) !== undefined && lapsesOf(truth, plan.permits).some(({ lengthMs }) => lengthMs[0] > 0);
+const isProven = ({ truth, plan }: GateRun): boolean =>
+  lapsesOf(truth, plan.permits).some(({ lengthMs }) => lengthMs[0] > 0);
+
+/** Whether the logs prove a false belief, and `check` has told one. Without an observer, a recording may lack the evidence. */
+export const hasFalseBelief = (run: GateRun): boolean => storyIn(run.words['check']!) !== undefined && isProven(run);
+
+/** Whether the tool has any evidence against the culprit of `check`. */
+function canSeeCulprit({ words, truth, plan }: GateRun, tool: string): boolean {
+  const { who } = storyIn(words['check']!)!;
+  const late = lapsesByReceipts(truth, plan.permits);
+  return tool !== report || late.some((lapse) => lapse.who === who && lapse.lengthMs[0] > 0);
+}
+
+/** @returns the duration that a tool tells: from `--json` if it has that, and otherwise as it is rounded in its words. */
+function durationIn({ words, lists }: GateRun, tool: string): number {
+  const { who, lengthMs } = storyIn(words[tool]!)!;
+  const fits = ({ durationMs: ms }: ListedBelief): boolean => lengthMs[0] <= ms + 0.5 && ms - 0.5 <= lengthMs[1];
+  const listed = lists[tool]?.find((belief) => belief.who === who && fits(belief));
+  return listed?.durationMs ?? (lengthMs[0] + lengthMs[1]) / 2;
+}
 
 /** @returns how a tool with other evidence compares with `check`. */
 function comparison(runs: readonly GateRun[], tool: string): string[] {
-  const pairs = runs
-    .filter((run) => tool in run.words && hasFalseBelief(run))
-    .map(({ words, lists, plan }) => ({ own: storyIn(words[tool]!), checked: storyIn(words['check']!)!, lists, plan }));
-  if (pairs.length === 0) return [];
-  const same = pairs.filter(({ own, checked }) => own?.who === checked.who);
-  const silent = pairs.filter(({ own }) => !own);
-  const others = pairs.filter((pair) => !same.includes(pair) && !silent.includes(pair));
-  const spread = (isObserved: boolean): string => {
-    const middle = ({ lengthMs: [least, most] }: { lengthMs: readonly number[] }) => (least! + most!) / 2;
-    const differences = same
-      .filter(({ plan }) => plan.isObserved === isObserved)
-      .map(({ own, checked }) => Math.abs(middle(own!) - middle(checked)));
-    const equal = differences.filter((ms) => ms === 0).length;
-    return `${equal} of ${differences.length} have the same duration, and the largest difference is ${Math.max(0, ...differences)} ms`;
-  };
-  return [
-    `${tool}: the same culprit as check in ${same.length} runs, none in ${silent.length}, and another in ${others.length} (seeds: ${others.map(({ plan }) => plan.seed).join(' ')})`,
-    `  with an observer, ${spread(true)}`,
-    `  without one, ${spread(false)}`,
-  ];
+  const harmed = runs.filter((run) => tool in run.words && hasFalseBelief(run));
+  if (harmed.length === 0) return [];
+  const seen = harmed.filter((run) => canSeeCulprit(run, tool));
+  const lines = [true, false].map((isObserved) => {
+    const own = seen.filter(({ plan }) => plan.isObserved === isObserved);
+    const same = own.filter(({ words }) => storyIn(words[tool]!)?.who === storyIn(words['check']!)!.who);
+    const others = own.filter((run) => !same.includes(run)).map(({ plan }) => plan.seed);
+    const differences = same.map((run) => Math.abs(durationIn(run, tool) - durationIn(run, 'check')));
+    differences.sort((a, b) => a - b);
+    const [median = 0, largest = 0] = [differences[differences.length >> 1], differences.at(-1)];
+    const culprits = `the same culprit in ${same.length} of ${own.length} (other seeds: ${others.join(' ') || 'none'})`;
+    return `  ${isObserved ? 'observed' : 'unobserved'}: ${culprits}; durations differ by ${median} ms in the median, and ${largest} ms at most`;
+  });
+  return [`${tool} can see the culprit of check in ${seen.length} of ${harmed.length} runs`, ...lines];
 }
 
 export function figuresOf(runs: readonly GateRun[]): string {
   const counts = [1, 2, 3].map((permits) => {
     const own = runs.filter(({ plan }) => plan.permits === permits);
-    return `permits: ${permits}, runs: ${own.length}, with a false belief: ${own.filter(hasFalseBelief).length}`;
+    const [proven, told] = [isProven, hasFalseBelief].map((fits) => own.filter(fits).length);
+    return `permits: ${permits}, runs: ${own.length}, with a false belief in the logs: ${proven}, and in check: ${told}`;
   });
   return [...counts, ...comparison(runs, report), ...comparison(runs, withLog)].join('\n');
 }
