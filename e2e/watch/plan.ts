@@ -33,8 +33,8 @@ export interface Strike {
   /** The process whose call the service has just received, or another one. */
   target: 'caller' | 'other';
   forMs: number;
-  /** It waits for a moment between two turns of the event loop, when the process's log lacks nothing. */
-  isBetweenTurns?: true;
+  /** It waits for a caller that is resting in the middle of a try, and so still has its permit, and has logged all that it did. */
+  isAimed?: true;
   /** The time until the next fault, which may begin while this one lasts. */
   thenMs: number;
 }
@@ -44,6 +44,7 @@ export interface Plan {
   /** The gate that every replica with a lock uses. */
   path: string;
   permits: number;
+  sessionTimeoutMs: number;
   /** Whether the server is observed, as with `watch --on`. */
   isObserved: boolean;
   /** Whether a process posts a receipt after each try, without checking that it still has its permit. */
@@ -90,7 +91,7 @@ export function planOf(seed: number): Plan {
     const status = answer() < (isHurried ? 0.1 : 0.35) ? 503 : 200;
     return { status, afterMs: isHurried ? 0 : answer() < 0.1 ? 1.5 * tryTimeoutMs : 30 + answer() * 90 };
   };
-  const pace = { pauseMs: isHurried ? 1 : 80, leastCalls: isHurried ? 200 : 0, nextAnswer };
+  const pace = { sessionTimeoutMs, pauseMs: isHurried ? 1 : 80, leastCalls: isHurried ? 200 : 0, nextAnswer };
   return { seed, path: '/jobs/a', permits: 1, isObserved: true, isCareless: false, replicas, strikes, ...pace };
 }
 
@@ -119,10 +120,10 @@ export function gatePlanOf(seed: number): Plan {
     .slice(0, permits + faults.filter((kind) => kind !== 'cut').length)
     .map((name): Replica => ({ name, style: isElection ? 'leader' : oneOf(['withLock', 'lockOn', 'client']) }));
   const strikes = faults.map((kind): Strike => {
-    const forMs = kind === 'partition' ? between(600, 1600) : between(1400, 3000);
-    return { kind, target: 'caller', isBetweenTurns: true, forMs, thenMs: between(0, 600) };
+    const forMs = kind === 'partition' ? between(900, 2000) : between(1900, 3400);
+    return { kind, target: 'caller', isAimed: true, forMs, thenMs: between(0, 600) };
   });
   const nextAnswer = () => ({ status: answer() < 0.15 ? 503 : 200, afterMs: 120 + answer() * 120 });
   const gate = { path: `/gates/${seed}`, permits, isObserved: seed % 4 !== 0, isCareless: true };
-  return { seed, ...gate, replicas, strikes, pauseMs: 80, leastCalls: 0, nextAnswer };
+  return { seed, ...gate, replicas, strikes, sessionTimeoutMs: 1200, pauseMs: 80, leastCalls: 0, nextAnswer };
 }

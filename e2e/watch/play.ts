@@ -13,7 +13,7 @@ import { observeServer } from '../../core/node/watch/observe-server.ts';
 import { writeTrace } from '../../core/trace/ndjson.ts';
 import { beatMs, type Line } from '../../core/trace/recording/line.ts';
 import type { Observation } from '../../core/trace/recording/observation.ts';
-import { type Plan, type Replica, sessionTimeoutMs, type Strike, tryTimeoutMs } from './plan.ts';
+import { type Plan, type Replica, type Strike, tryTimeoutMs } from './plan.ts';
 import { type Bracket, type Life, type LogEntry, nowMs, type Truth } from './truth.ts';
 import type { WitnessedServer } from './witnessed-server.ts';
 
@@ -63,7 +63,7 @@ export async function play(plan: Plan, { server, recordings, receipts, onStart }
     shots.push({ path, isLive, ndjson: writeTrace(followed.trace({ path })) });
 
   function start(replica: Replica): void {
-    const { path: gate, permits, pauseMs, isCareless } = plan;
+    const { path: gate, permits, sessionTimeoutMs, pauseMs, isCareless } = plan;
     const urls = { service: service.url, receipts: isCareless ? (receipts ?? service.url) : undefined };
     const { connectString } = server;
     const settings = { ...replica, gate, permits, connectString, ...urls, sessionTimeoutMs, tryTimeoutMs, pauseMs };
@@ -96,7 +96,8 @@ export async function play(plan: Plan, { server, recordings, receipts, onStart }
         !life.killed && !isFrozen(life) && !struck.has(life) && life.style !== 'wrappers';
       if (!all.some(isFit)) await Promise.all(lasting);
       if (!all.some(isFit)) break;
-      const pid = await service.nextCall((caller) => all.some((life) => life.pid === caller && isFit(life)), 3000);
+      const nextCaller = () => service.nextCall((pid) => all.some((life) => life.pid === pid && isFit(life)), 3000);
+      const pid = await (strike.isAimed ? aim(nextCaller, logs) : nextCaller());
       const caller = all.find((life) => life.pid === pid) ?? all.find(isFit)!;
       const other = all.find((life) => life !== caller && !life.killed && !struck.has(life));
       const target = strike.target === 'other' && other && service.callers.has(other.pid) ? other : caller;
@@ -143,11 +144,10 @@ interface Surroundings {
 
 /** Resolves when the fault is over. */
 async function inflict(
-  { kind, forMs, isBetweenTurns }: Strike,
+  { kind, forMs }: Strike,
   life: Running,
   { server, service, start }: Surroundings,
 ): Promise<void> {
-  if (isBetweenTurns) while (isBusy(life.pid)) await sleep(1);
   const session = server.liveSessionOf(life.name);
   if (kind === 'freeze' || kind === 'stutter') {
     const freeze = await freezeFor(forMs, life);
@@ -171,6 +171,17 @@ async function inflict(
     server.network.hold(session);
     await sleep(forMs);
     server.network.release(session);
+  }
+}
+
+/** On a busy machine, a caller may have given up before the service gets its call. @returns the last, if none is fit. */
+async function aim(nextCaller: () => Promise<number | undefined>, logs: string): Promise<number | undefined> {
+  for (let left = 5; ; left--) {
+    const pid = await nextCaller();
+    if (pid === undefined) return undefined;
+    while (isBusy(pid)) await sleep(1);
+    const last = linesIn<LogEntry>(logs, pid).findLast(({ type }) => type === 'tries' || type === 'tried');
+    if (left === 0 || (last?.type === 'tries' && !isBusy(pid))) return pid;
   }
 }
 
