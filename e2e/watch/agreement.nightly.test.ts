@@ -29,9 +29,10 @@ const javaZooKeeper = zooKeeper.found?.kind === 'java' ? zooKeeper : { missing: 
 
 async function sweep(seeds: readonly number[], venueOf?: (plan: Plan) => Promise<GateVenue>): Promise<GateRun[]> {
   const runs: GateRun[] = [];
-  for (let at = 0; at < seeds.length; at += atOnce)
+  for (let at = 0; at < seeds.length; at += atOnce) {
     runs.push(...(await gateRuns(seeds.slice(at, at + atOnce), venueOf)));
-  console.log(figuresOf(runs));
+    if (runs.length % 20 === 0 || runs.length === seeds.length) console.log(figuresOf(runs));
+  }
   return runs;
 }
 

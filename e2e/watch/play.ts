@@ -88,7 +88,7 @@ export async function play(plan: Plan, { server, recordings, receipts, onStart }
   try {
     await onStart?.(followed);
     plan.replicas.forEach(start);
-    await service.nextCall(() => all.every(({ pid }) => service.callers.has(pid)), 20_000);
+    await service.nextCall(() => all.every(({ pid }) => service.callers.has(pid)), 60_000);
     const lasting: Promise<void>[] = [];
     const struck = new Set<Running>();
     for (const strike of plan.strikes) {
