@@ -12,7 +12,7 @@ w1, w2 and w3 try 9 times, wait 2 s between tries
 /llm/gate has 2 permits
 session timeout 4 s
 the model serves 2 calls at a time, takes 5 s, fails 100 % of calls for 11 s
-1 s after w1 holds a permit: partition w1 for 15 s
+1 s after somebody holds a permit: partition them for 15 s
 expect no throttled call
 expect no call without a permit
 expect at most 2 holders
@@ -30,7 +30,7 @@ test.concurrent.for([
     const file = join(folder, 'gate.txt');
     writeFileSync(file, cutOff + fix);
     const { exit, stdout } = await zootrope('run', file, '--on', zookeeper!, '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ world: 'live', expect: [holds, holds, holds] });
+    expect(JSON.parse(stdout)).toMatchObject({ comparison: { agrees: true }, expect: [holds, holds, holds] });
     expect(exit).toBe(holds ? 0 : 1);
   },
 );

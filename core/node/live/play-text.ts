@@ -2,7 +2,7 @@
 import { isEvidence } from '../../analysis/facts/steps.ts';
 import type { RunView } from '../../pictures/timeline/run-view.ts';
 import type { Setup } from '../../authoring/language/build/setup.ts';
-import { atWork, holdersOf, timesOf } from '../../authoring/language/judge/event-times.ts';
+import { atWork, clientsIn, holdersOf, timesOf } from '../../authoring/language/judge/event-times.ts';
 import { nextFault, type TimedFault } from '../../authoring/language/judge/next-fault.ts';
 import { roles } from '../../authoring/language/parse/faults.ts';
 import { limits } from '../../authoring/language/parse/limits.ts';
@@ -58,10 +58,11 @@ export async function playText(run: Omit<LiveRun, 'scenario'>, text: LiveText): 
   }
 }
 
-/** A role such as `them` may turn out to be any participant. */
-function againstAnybody(scheduled: ScheduledFault, { names }: Setup): TimedFault {
+/** A role such as `them` may turn out to be any client. */
+function againstAnybody(scheduled: ScheduledFault, setup: Setup): TimedFault {
+  const { names } = setup;
   const isRole = (name: string): boolean => !names.includes(name) && (name === roles.actor || name === roles.next);
-  const targets = scheduled.fault.targets.flatMap((name) => (isRole(name) ? names : name));
+  const targets = scheduled.fault.targets.flatMap((name) => (isRole(name) ? clientsIn(setup) : name));
   return { scheduled, fault: { ...scheduled.fault, targets }, fromMs: 0 };
 }
 
