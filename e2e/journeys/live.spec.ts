@@ -1,8 +1,8 @@
 /** The page of `zootrope watch`, on a real process that takes locks on a simulated ensemble. */
-import { expect, type Page, test } from 'playwright/test';
+import { expect, type Page, type Route, test } from 'playwright/test';
 import { startEnsemble } from '../../core/node/serve/start-ensemble.ts';
 import { startWatch } from '../../core/node/watch/fixtures/watched.ts';
-import { caption, detail, nowMs, steps } from './page.ts';
+import { caption, detail, nowMs, steps, view } from './page.ts';
 import { violations } from './violations.ts';
 
 /** Takes and releases the lock that each line of its input names. */
@@ -35,6 +35,21 @@ test(
       await expect(page.getByRole('heading', { name: 'Nothing has been recorded yet' })).toBeVisible();
 
       take('/busy', '/busy', '/busy');
+      await expect(page.getByRole('heading', { name: 'Holders of the lock' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: 'Calls in flight' })).toBeHidden();
+      await view(page, 'Stage').press('Enter');
+      await expect(view(page, 'Stage')).toBeFocused();
+      await page.goBack();
+      await expect(view(page, 'Load')).toHaveAttribute('aria-pressed', 'true');
+      await page.goForward();
+
+      // While the recording is on its way, the page must not say that there is none.
+      const asked = new Promise<Route>((resolve) => void page.route('**/trace.ndjson', resolve, { times: 1 }));
+      await page.reload();
+      const request = await asked;
+      await expect(state(page)).toContainText('Loading the recording');
+      await expect(page.getByRole('heading', { name: /Nothing/ })).toBeHidden();
+      await request.continue();
       await expect(steps(page).first()).toContainText('/busy');
       await expect(steps(page).filter({ hasText: 'ana' }).first()).toBeAttached();
       const seenMs = await nowMs(page);
@@ -88,3 +103,49 @@ test(
     }
   },
 );
+
+test('the example’s load names a false holder, and its buttons agree across tabs', async ({ page, context }) => {
+  const watch = startWatch('--example', 'gate');
+  const other = await context.newPage();
+  try {
+    await page.goto(await watch.address());
+    const load = page.getByRole('region', { name: 'Load' });
+    await expect(load).toContainText('2 of 2');
+    await other.goto(await watch.address());
+    await expect(button(other, 'Throttle the calls')).toBeVisible();
+    await button(page, 'Throttle the calls').dblclick({ delay: 100 });
+    await expect(button(other, 'Stop throttling')).toBeVisible();
+    await other.close();
+    await expect(load).toContainText('Throttled, Retry-After 2 s');
+    await button(page, 'Stop throttling').click();
+
+    // A permit may be changing hands at the moment of a press.
+    await expect
+      .poll(async () => {
+        const answer = page.waitForResponse('**/example/freeze');
+        await button(page, 'Freeze a holder').click();
+        return (await answer).text();
+      })
+      .toContain('is frozen');
+    const frozen = (await button(page, 'Wake').textContent())!.replace('Wake', '').trim();
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(`${frozen} wrongly believed`);
+    await expect(load).toContainText(`Wrongly claimed by ${frozen}`);
+    await button(page, 'Wake').click();
+    await expect(load).not.toContainText('Wrongly claimed');
+
+    await page.getByRole('button', { name: /^From \d\d:\d\d:\d\d/ }).press('Enter');
+    await expect(state(page)).toContainText('Paused');
+    await expect(load).toContainText(`Wrongly claimed by ${frozen}`);
+    expect(await violations(page)).toEqual([]);
+    const pausedMs = await nowMs(page);
+    await view(page, 'Stage').click();
+    await expect(caption(page)).toContainText(`${frozen}’s session`);
+    await view(page, 'Load').click();
+    expect(await nowMs(page)).toBe(pausedMs);
+    await page.getByRole('slider', { name: 'Moment' }).press('End');
+    await expect(state(page)).toContainText('Live');
+  } finally {
+    watch.child.kill();
+    await watch.done;
+  }
+});
