@@ -10,14 +10,19 @@
   const mostAtFirst = 8;
   let showsAll = $state(false);
   const shown = $derived(troubles.toReversed().slice(0, showsAll ? Infinity : mostAtFirst));
+
+  /** A row keeps the focus while the history is trimmed, which changes a step's index but not its time. */
+  function keyOf(index: number): string {
+    const { atMs } = steps[index]!;
+    return `${atMs} ${index - steps.findIndex((step) => step.atMs === atMs)}`;
+  }
 </script>
 
 {#if troubles.length > 0}
   <section aria-labelledby="troubles">
     <h2 id="troubles">What went wrong, latest first</h2>
     <ol reversed>
-      <!-- A step's index changes as the history is trimmed, but its time doesn't. -->
-      {#each shown as index (`${steps[index]!.atMs} ${steps[index]!.text}`)}
+      {#each shown as index (keyOf(index))}
         {@const step = steps[index]!}
         <li>
           <button type="button" class="item" aria-current={index === cursor.step} onclick={() => cursor.go(index)}>
