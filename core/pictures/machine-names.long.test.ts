@@ -24,7 +24,7 @@ const listed: Record<NameRead['kind'], string[]> = {
 const otherNames: Record<NameRead['kind'], string> = {
   machine: '',
   // Addresses, which also go by `to` and `from`, and the states of things in a picture.
-  state: 'database ensemble model phone resource service warehouse cut doubting frozen half-open hangs',
+  state: 'database ensemble gate model phone resource service warehouse cut doubting frozen half-open hangs',
   // Faults, decisions, the messages between servers, and the events of scenarios, the kernel and XState.
   type: 'drop expire kill pause turn flush flushed delivered exit start-of-run xstate after',
   // A machine's recorded values, an exercise's values, the fields that a recording adds, and those of pictures' own data.

@@ -133,7 +133,8 @@ test('the example’s load names a false holder, and its buttons agree across ta
     await button(page, 'Wake').click();
     await expect(load).not.toContainText('Wrongly claimed');
 
-    await page.getByRole('button', { name: /^From \d\d:\d\d:\d\d/ }).press('Enter');
+    await expect(page.getByText(/From \d\d:\d\d:\d\d\.\d to/)).toBeVisible();
+    await button(page, 'Show that moment').press('Enter');
     await expect(state(page)).toContainText('Paused');
     await expect(load).toContainText(`Wrongly claimed by ${frozen}`);
     expect(await violations(page)).toEqual([]);

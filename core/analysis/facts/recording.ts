@@ -57,7 +57,7 @@ export const recordingOf = oncePerTrace((trace): RecordingFacts => {
   const faults = faultPeriodsOf(recordsOfKind(trace, 'fault'), end).filter(({ fault }) => isHere(fault['lock']));
   const failures = keptFailuresOf(trace, end);
   const steps = recordsOfKind(trace, 'step');
-  const sends = recordsOfKind(trace, 'send').filter(({ to }) => to === 'service');
+  const sends = recordsOfKind(trace, 'send').filter(({ to }) => to === 'service' || to === 'gate');
   const recorded = gapsIn(faults);
   const { start, isTrimmed } = historyStartOf(trace, recorded, sends[0]?.atMs ?? Infinity, failures[0]?.fromMs);
   const gaps = [...(isTrimmed ? [gapBefore(start)] : []), ...recorded.filter(({ toMs }) => toMs > start.atMs)];

@@ -47,6 +47,6 @@ test('a call that a try makes is part of that try’s call, unless it outlasts t
   // The second of the two calls at the gate is in flight only once the first has left it.
   const [first, second] = [calls[2]!, calls[3]!];
   expect(second.fromSeq).toBeLessThan(first.tries[0]!.fromSeq);
-  expect(second.tries[0]!.fromSeq).toBeGreaterThan(first.tries[0]!.fromSeq);
+  expect(second.tries[0]!.fromSeq).toBeGreaterThan(first.tries[0]!.releasing!.seq);
   expect(trace.header.recording!.judged!.calls).toMatchObject({ begun: 6, succeeded: 5, retried: 2, failed: 1 });
 });

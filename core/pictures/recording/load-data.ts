@@ -105,7 +105,11 @@ function reading(count: string, details: readonly string[], gaps: readonly LoadG
 export function permitsAt({ holders, waiters, limit, gaps }: GateLoad, atMs: number): Reading {
   const [holding, { length: waiting }] = [during(holders, atMs), during(waiters, atMs)];
   const count = formatCount(holding.length) + (limit === undefined ? '' : ` of ${formatCount(limit)}`);
-  return reading(count, [namesOf(holding), waiting > 0 ? `${formatCount(waiting)} waiting` : ''], during(gaps, atMs));
+  return reading(
+    count,
+    [namesOf(holding), waiting > 0 ? `${formatCount(waiting)}\u00A0waiting` : ''],
+    during(gaps, atMs),
+  );
 }
 
 export function flightsAt({ flights, gaps }: CallLoad, atMs: number): Reading {

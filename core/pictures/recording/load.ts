@@ -9,7 +9,15 @@ import {
 import { longestOf, unexplainedIn, worstOf } from '../../analysis/facts/gate/account.ts';
 import type { RecordingFacts } from '../../analysis/facts/recording.ts';
 import { type GapPeriod, gapsFor } from '../../analysis/facts/recording/gaps.ts';
-import { commonPart, outside, type RecordedPeriod } from '../../analysis/facts/recording/periods.ts';
+import {
+  commonPart,
+  finishOf,
+  outside,
+  periodBetween,
+  type RecordedPeriod,
+  startOf,
+} from '../../analysis/facts/recording/periods.ts';
+import type { LockBelief } from '../../analysis/facts/recording/process.ts';
 import type { Interval } from '../../analysis/facts/steps.ts';
 import { groupBy } from '../../collections/group-by.ts';
 import { failureOf } from './call-failure.ts';
@@ -29,11 +37,10 @@ export function loadOf(narrative: Narrative): Load {
     story: storyOf(narrative),
     gate: facts.lock && gateLoad(facts, facts.lock.permits, words),
     calls: hasCalls ? callLoad(facts, words) : undefined,
-    // The first step only introduces the recording.
+    // The first step only introduces the recording. Refusals are left out, because an open breaker's would bury the rest.
     troubles: passages.flatMap(({ happenings }, at) =>
       happenings.some(
-        ({ weight, tally, reason }) =>
-          (weight ?? 'gap') !== 'gap' || reason !== undefined || tally === 'failed' || tally === 'refused',
+        ({ weight, tally, reason }) => (weight ?? 'gap') !== 'gap' || reason !== undefined || tally === 'failed',
       )
         ? at + 1
         : [],
@@ -54,9 +61,9 @@ function storyOf(narrative: Narrative): LoadStory {
 
 function gateLoad(facts: RecordingFacts, limit: number, words: GateWords): GateLoad {
   const { account, processes, isObserved } = facts;
-  const believing = (...states: string[]): (OwnedPeriod & { key: string | undefined })[] =>
+  const believing = (state: LockBelief) =>
     processes.flatMap(({ name: who, beliefs }) =>
-      beliefs.flatMap((belief) => (states.includes(belief.state) ? { ...belief, who, key: belief.znode } : [])),
+      beliefs.flatMap((belief) => (belief.state === state ? { ...belief, who, key: belief.znode } : [])),
     );
   const falseParts = (key: string | undefined) => account.falseBeliefs.filter((belief) => belief.key === key);
   const turns = isObserved
@@ -83,6 +90,7 @@ function gateLoad(facts: RecordingFacts, limit: number, words: GateWords): GateL
     excesses: unexplainedIn(account).map(timesOf),
     // The server grants a permit a moment before its new holder hears of it.
     waiters: believing('waiting')
+      .filter(({ isBehind }) => isBehind)
       .flatMap((belief) => outside([belief], turnsByPath.get(belief.key) ?? []))
       .map((belief) => barOf(belief, 0)),
     gaps: gapsOf(isObserved ? facts.serverGaps : gapsFor(facts.gaps, 'lock')),
@@ -98,7 +106,11 @@ function callLoad(facts: RecordingFacts, words: GateWords): CallLoad {
     ),
   );
   return {
-    flights: tries.filter(({ fromSeq, toSeq }) => fromSeq < toSeq).flatMap((made) => withFreezes(facts, made, 0)),
+    flights: tries
+      .filter(({ fromSeq, toSeq }) => fromSeq < toSeq)
+      .flatMap((made) =>
+        withFreezes(facts, { ...made, ...periodBetween(startOf(made), made.releasing ?? finishOf(made)) }, 0),
+      ),
     endings: tries
       .filter(({ outcome }) => outcome !== undefined)
       .map((made) => ({ atMs: made.toMs, failure: failureOf(made, words) }))

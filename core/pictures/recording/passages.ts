@@ -76,7 +76,8 @@ function deedsIn(happenings: readonly Happening[], { it, takes, releases }: Gate
 
 /** @returns ` (3 unavailable; 2 throttled, Retry-After 2 s)`, or nothing if no failure has a reason. */
 function reasonsIn(happenings: readonly Happening[]): string {
-  const counts = [...groupBy(happenings, ({ reason }) => reason)].flatMap(([reason, { length }]) =>
+  const failed = happenings.filter(({ tally }) => tally === 'failed');
+  const counts = [...groupBy(failed, ({ reason }) => reason)].flatMap(([reason, { length }]) =>
     reason === undefined ? [] : `${formatCount(length)} ${reason}`,
   );
   return counts.length > 0

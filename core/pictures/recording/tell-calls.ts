@@ -64,7 +64,7 @@ function tellEnd(facts: RecordingFacts, who: string, made: RecordedTry, call: Re
       ? `, because it may no longer ${words.it === 'the lead' ? 'lead' : `hold ${words.it}`}`
       : '';
     const text = `${who} cancels its ${which}${after}${reason}. The service may still carry it out.`;
-    return { ...base, text, label: `cancels its ${which}`, tally: 'cancelled' };
+    return { ...base, text, label: `cancels its ${which}`, tally: 'cancelled', reason: failureOf(made, words)?.reason };
   }
   const sequel = sequelOf(who, made, call);
   if (outcome === 'timedOut')

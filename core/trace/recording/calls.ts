@@ -3,8 +3,8 @@
 import { textOf } from '../fields.ts';
 import type { Typed } from '../record.ts';
 import type { CallEnding } from './call-outcome.ts';
-import { periodOf, service, type Entry, type MachinePlace } from './entry.ts';
-import type { AbandonedLine, CallLine, Scope, TryLine } from './line.ts';
+import { periodOf, service, topStateOf, type Entry, type MachinePlace } from './entry.ts';
+import type { AbandonedLine, CallLine, Scope, StepLine, TryLine } from './line.ts';
 import type { Scribe, Thread } from './machine-reader.ts';
 import { participantAt } from './roster.ts';
 
@@ -35,6 +35,8 @@ export class Calls {
   readonly #scribe: Scribe;
   readonly #running = new Map<string, CallThread>();
   readonly #finished = new Map<string, CallThread>();
+  /** By the id of a lock's machine, the try that has asked for its current turn. */
+  readonly #askers = new Map<number, string>();
 
   constructor(scribe: Scribe) {
     this.#scribe = scribe;
@@ -89,7 +91,7 @@ export class Calls {
   }
 
   /** @returns the id of a scope's try, unless that has ended, as it may have for a timer that the try had started. */
-  runningTry(within: Scope['within']): string | undefined {
+  #runningTry(within: Scope['within']): string | undefined {
     const call = within && this.idOf(within.stack, within.call);
     return call && this.#isRunning(call) ? call : undefined;
   }
@@ -100,12 +102,35 @@ export class Calls {
 
   called({ stack, call, within }: CallLine): CallThread {
     const thread = this.threadOf(this.idOf(stack, call), true);
-    thread.within = this.runningTry(within);
+    thread.within = this.#runningTry(within);
     if (thread.within === undefined) return thread;
     this.#scribe.histories.callTally.begun--;
     const { episode } = this.threadOf(thread.within, false);
     episode.parts = [...(episode.parts ?? []), thread.episode].slice(-mostParts);
     return thread;
+  }
+
+  /**
+   * A try that takes a lock tells the `gate` each state that the lock enters. That is kept with the call, because a trace may
+   * have the call without that turn, or be about another lock.
+   */
+  followLock({ at, id, event, from, to, within }: StepLine): void {
+    const call = event.type === 'acquire' ? this.#runningTry(within) : this.#askers.get(id);
+    const state = topStateOf(to);
+    if (call === undefined || !this.#isRunning(call)) return this.forgetLock(id);
+    this.#askers.set(id, call);
+    if (state === 'queued' || state === topStateOf(from ?? '')) return;
+    const thread = this.#running.get(rootOf(call))!;
+    this.#scribe.write(thread, at, thread.tries.get(call)!.place!, {
+      kind: 'send',
+      to: 'gate',
+      message: { type: state, call },
+    });
+    if (['idle', 'lost', 'failed'].includes(state)) this.forgetLock(id);
+  }
+
+  forgetLock(id: number): void {
+    this.#askers.delete(id);
   }
 
   /** Ends a call. The id of a try ends nothing. */

@@ -82,8 +82,8 @@ export class RecordingReader {
   #step(line: StepLine): void {
     const machine = this.#machines.get(line.id);
     if (!machine) return this.life.dropped(line.at, line.at);
-    const within = this.#calls.runningTry(line.within);
-    machine.step(within === undefined ? line : { ...line, event: { ...line.event, within } });
+    machine.step(line);
+    if (machine instanceof LockReader) this.#calls.followLock(line);
     // The machines stay in the order of their last use.
     this.#machines.delete(line.id);
     this.#machines.set(line.id, machine);
@@ -129,6 +129,7 @@ export class RecordingReader {
     if (machine?.isAtRest === false)
       machine.step({ at, event: { type: 'stop' }, from: machine.state, to: 'idle', effects: [] });
     this.#machines.delete(id);
+    this.#calls.forgetLock(id);
   }
 
   #call(line: CallLine): void {

@@ -1,6 +1,7 @@
 <!-- The page of `zootrope watch`: the load and the debugger, on a recording that is still growing. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
+  import type { Interval } from '../../../core/analysis/facts/steps.ts';
   import { formatTimeOfDay } from '../../../core/text/duration.ts';
   import { capitalize } from '../../../core/text/sentence.ts';
   import type { Location } from '../../address/location.svelte.ts';
@@ -104,6 +105,11 @@
     resume();
   }
 
+  function timesOf({ fromMs, toMs }: Interval): string {
+    const clock = (atMs: number): string => formatTimeOfDay(zeroMs + atMs, 1);
+    return toMs === Infinity ? `Since ${clock(fromMs)}.` : `From ${clock(fromMs)} to ${clock(toMs)}.`;
+  }
+
   function navigate(to: { lock: string | null; view: View }): void {
     const query = new URLSearchParams({
       ...(to.lock && { lock: to.lock }),
@@ -189,20 +195,13 @@
         {#if view === 'load' && shown?.load}
           {@const { text, period } = shown.load.story}
           <p class="story">
+            {period ? timesOf(period) : ''}
+            {text}
             {#if period}
-              <button
-                type="button"
-                class="quiet link"
-                title="Show that moment"
-                onclick={() => cursor.seek(period.fromMs)}
-              >
-                {period.toMs === Infinity ? 'Since' : 'From'}
-                {formatTimeOfDay(zeroMs + period.fromMs, 1)}{period.toMs === Infinity
-                  ? ''
-                  : ` to ${formatTimeOfDay(zeroMs + period.toMs, 1)}`}.
+              <button type="button" class="quiet link no-print" onclick={() => cursor.seek(period.fromMs)}>
+                Show that moment
               </button>
             {/if}
-            {text}
           </p>
         {/if}
       {:else if words.state !== 'connecting'}
@@ -291,12 +290,13 @@
   }
   .story {
     min-height: 2lh;
+    font-variant-numeric: tabular-nums;
   }
+  /* It is as easy to hit as any button, without spreading the lines. */
   .story button {
-    min-height: 0;
+    margin-block: -10px;
     text-decoration: underline var(--line);
     text-underline-offset: 3px;
-    font-variant-numeric: tabular-nums;
   }
   /* The headline changes with the run, and what stands beneath it mustn't jump. */
   h1 {

@@ -36,6 +36,8 @@ export interface RecordedTry extends Attempted {
   retryAfterMs?: number | undefined;
   /** It takes no time, and stands for what ended a try apart from the calls that the try had made. */
   isAfterCalls?: true;
+  /** From here to its end, it only gives its permit back. */
+  releasing?: RecordPlace;
 }
 
 export interface RecordedCall extends Attempted {

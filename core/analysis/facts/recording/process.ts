@@ -51,7 +51,7 @@ export interface ProcessRecords {
   name: string;
   cast: Omit<RecordedMachine, 'periods'>[];
   steps: Step[];
-  /** To the program's functions. */
+  /** To the program's functions, and to the gate that a function passes. */
   sends: RecordOf<'send'>[];
   faults: FaultPeriod[];
   gaps: GapPeriod[];
@@ -82,8 +82,7 @@ export function processOf(
   const machines = whole.map((own) => ({ ...own, periods: outside(own.periods, gapsFor(gaps, partOf(own.machine))) }));
   const policies = new Map(cast.flatMap((own) => (partOf(own.machine) === 'calls' ? [[own.address, own]] : [])));
   const policySteps = steps.filter(({ actor }) => policies.has(actor));
-  const locks = whole.filter(({ machine }) => machine === 'lock');
-  const allCalls = foldNested(callsOf({ steps: policySteps, sends, policies, breaks }, end), locks);
+  const allCalls = foldNested(callsOf({ steps: policySteps, sends, policies, breaks }, end), sends);
   const calls = callsOutside(allCalls, gapsHiding('calls', gaps, failures));
   const sessions = whole.flatMap(({ machine, periods }) => (machine === 'session' ? periods : []));
   const beliefs = whole.flatMap((own) => (own.machine === 'lock' ? beliefsOf(own, sessions) : []));

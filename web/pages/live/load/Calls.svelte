@@ -51,7 +51,7 @@
 <div>
   <div class="failed">
     <h2>Failed calls</h2>
-    <p>{failed === 0 ? 'none' : formatCount(failed)} of {counted(endings.length, 'tries')} shown</p>
+    <p>{failed === 0 ? 'none' : formatCount(failed)} of {counted(endings.length, 'tries')} in this period</p>
   </div>
   {#each rows as { reason, detail: wait, timesMs } (reason)}
     <Track {scale} height={26}>
@@ -70,7 +70,7 @@
     {#snippet label()}
       <div class="failed">
         <h2>Open breakers</h2>
-        <p>{namesOf(during(breakers, atMs)) || 'none'}</p>
+        <p>{namesOf(during(breakers, atMs)) || 'none at the moment'}</p>
       </div>
     {/snippet}
     <Bars

@@ -35,7 +35,7 @@
     if (!widest?.isExpired || widest.row < rows) return undefined;
     const before = all.filter(({ left }) => left < widest.left).map(({ left, width }) => left + width);
     const room = widest.left - Math.max(limitLabelWidth, ...before);
-    return { ...widest, cause: fitting([`${widest.who}’s session expires`, 'expires'], room) };
+    return { ...widest, cause: fitting([`${widest.who}’s session expires`, 'session expires'], room) };
   });
   const wrong = $derived(during(mistaken, atMs));
 </script>

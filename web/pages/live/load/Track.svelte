@@ -62,8 +62,9 @@
     border-left: 2px solid var(--ink);
   }
   .gap {
+    display: grid;
+    place-content: end center;
     background: repeating-linear-gradient(135deg, var(--hair) 0 2px, transparent 2px 6px);
     color: var(--soft);
-    text-align: center;
   }
 </style>
