@@ -361,6 +361,7 @@ const table: Record<string, Row> = {
       'docs/examples',
       'virtual:embedded-styles',
       'core/pictures/strip',
+      'core/pictures/recording',
       ...allDrawings,
       ...inCore('views/* fence'),
       'core/embedding/stepper',

@@ -65,7 +65,7 @@ export interface Load {
 }
 
 /** A number, and the words that go with it. */
-export interface Reading {
+export interface LoadReading {
   value: string;
   detail: string;
 }
@@ -95,14 +95,14 @@ export function namesOf(bars: readonly LoadBar[]): string {
 }
 
 /** A gap in one process's records leaves the others' known. */
-function reading(count: string, details: readonly string[], gaps: readonly LoadGap[]): Reading {
+function reading(count: string, details: readonly string[], gaps: readonly LoadGap[]): LoadReading {
   const whole = gaps.find(({ who }) => who === undefined);
   if (whole) return { value: 'unknown', detail: whole.label };
   const unknown = gaps.map(({ who }) => `${who} unknown`);
   return { value: count, detail: [...details, ...new Set(unknown)].filter(Boolean).join('; ') };
 }
 
-export function permitsAt({ holders, waiters, limit, gaps }: GateLoad, atMs: number): Reading {
+export function permitsAt({ holders, waiters, limit, gaps }: GateLoad, atMs: number): LoadReading {
   const [holding, { length: waiting }] = [during(holders, atMs), during(waiters, atMs)];
   const count = formatCount(holding.length) + (limit === undefined ? '' : ` of ${formatCount(limit)}`);
   return reading(
@@ -112,7 +112,7 @@ export function permitsAt({ holders, waiters, limit, gaps }: GateLoad, atMs: num
   );
 }
 
-export function flightsAt({ flights, gaps }: CallLoad, atMs: number): Reading {
+export function flightsAt({ flights, gaps }: CallLoad, atMs: number): LoadReading {
   const flying = during(flights, atMs);
   return reading(formatCount(flying.length), [namesOf(flying)], during(gaps, atMs));
 }

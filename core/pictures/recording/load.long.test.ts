@@ -13,7 +13,11 @@ import { loadOf } from './load.ts';
 import { narrativeOf } from './narrative.ts';
 import { recordingTimeline } from './recording-timeline.ts';
 
-const gate = readTrace(gunzipSync(readFileSync(new URL('fixtures/gate.ndjson.gz', import.meta.url))).toString());
+const gate = readTrace(
+  gunzipSync(
+    readFileSync(new URL('../../embedding/fence/fixtures/recorded-gate.ndjson.gz', import.meta.url)),
+  ).toString(),
+);
 const loadIn = (trace: Trace) => loadOf(narrativeOf(trace));
 const peakOf = (bars: readonly LoadBar[]): number => Math.max(...countsOf(bars).map(({ count }) => count));
 
