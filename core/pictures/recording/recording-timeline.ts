@@ -13,7 +13,7 @@ import { during, inTurn, laneUntil, type Look, blank } from '../timeline/spans.t
 import { emptyLane, type Lane, type Mark, type Span, type Timeline } from '../timeline/timeline.ts';
 import { breakerLanes, callsLane, gapSpan, timesOf } from './call-lanes.ts';
 import { isDecisive } from './happening.ts';
-import { keptPartsOf } from './kept-parts.ts';
+import { failedCallsOf, keptPartsOf } from './kept-parts.ts';
 import { type Narrative, openingOf } from './narrative.ts';
 import { runsMachine, type Standing, usesLock } from './standing.ts';
 import { activeOf, computed, stretchesOf } from './tracks.ts';
@@ -48,10 +48,10 @@ export function recordingTimeline(narrative: Narrative): Timeline {
   };
 }
 
-/** Shows one part: the present in a live recording, and otherwise the one with the lock's worst failure, or the last with any trouble. */
+/** Shows one part: the present in a live recording, and otherwise the one with the lock's worst failure, the last failed call, or the last trouble. */
 function shownPeriodOf({ facts, passages, isLive }: Narrative) {
   const parts = keptPartsOf(facts);
-  const worst = worstOf(facts.account.falseBeliefs) ?? longestOf(facts.account.excesses);
+  const worst = worstOf(facts.account.falseBeliefs) ?? longestOf(facts.account.excesses) ?? failedCallsOf(facts).at(-1);
   const decisive = passages.filter(({ happenings }) => happenings.some(isDecisive));
   const troubled = parts.findLast((part) =>
     worst ? covers(part, worst.fromSeq) : decisive.some(({ seq }) => covers(part, seq)),
