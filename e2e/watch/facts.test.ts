@@ -22,3 +22,9 @@ test.for<[string, string, Partial<Life>]>([
 ])('if its client %s the observer has heard of it, an expiry is %s', ([, is, ana]) => {
   expect(factsOf(lateNews(ana), '/jobs/a').find(({ kind }) => kind === 'expiry')?.is).toBe(is);
 });
+
+test('an expiry is unrecorded if the observer reported its znode only afterwards', () => {
+  const truth = lateNews({});
+  truth.znodes[0]!.created = [100, 1400];
+  expect(factsOf(truth, '/jobs/a').find(({ kind }) => kind === 'expiry')?.is).toBe('unrecorded');
+});

@@ -153,8 +153,13 @@ function expiriesOf(truth: Truth, path: string): Fact[] {
       (life.name === name && isSilentAt(life, [expiredMs, latestMs]));
     const isLetGo = ({ job, type, at }: LogEntry) =>
       job === path && (type === 'stops' || type === 'givesUp') && at[1] > taken[0]!.created[0] && at[0] < latestMs;
+    // The observer asks for a znode's owner when it hears of the znode, which after a stall may be too late.
+    const isOwnerKnown = taken.every(({ created }) => created[1] < expiredMs);
     const isPlain =
-      isOfThisLock && !isForced && !truth.lives.some((life) => life.name === name && life.log.some(isLetGo));
+      isOfThisLock &&
+      isOwnerKnown &&
+      !isForced &&
+      !truth.lives.some((life) => life.name === name && life.log.some(isLetGo));
     const is = !isOfThisLock ? 'possible' : isPlain && truth.lives.some(isEvident) ? 'certain' : 'unrecorded';
     return [{ kind: 'expiry', what: [`${name} ${id}`], from: [expiredMs, latestMs], is }];
   });
