@@ -105,7 +105,7 @@ function fileReader(name: string, note: (text: string) => void) {
   /** What an observer saw, on the clock of the ephemerals. */
   const znodes: RecordOf<'znode'>[] = [];
   let [startedAtMs, lastMs, isRecording, isShared] = [0, 0, false, false];
-  let [isObserved, hasGaps] = [true, false];
+  let [isObserved, hasGaps, hasWholeTurns] = [true, false, false];
 
   function readerOf(actor: string): ClientTraceReader {
     const client = isShared ? participantOf(actor) : name;
@@ -125,7 +125,8 @@ function fileReader(name: string, note: (text: string) => void) {
         ? 'has gaps, in which the server wasn’t observed'
         : 'has gaps, so some turns at a lock are missing',
     );
-    if (fault['of'] === 'server') return;
+    // Since version 1.7, trimming leaves out other turns, but never how a kept one went on.
+    if (fault['of'] === 'server' || (hasWholeTurns && fault['why'] === 'trimmed')) return;
     for (const reader of fault['process'] === undefined ? readers.values() : [readerOf(actor)])
       reader.loseTrack(lastMs);
     if (fault['why'] === 'dropped') readerOf(actor).forget();
@@ -136,6 +137,7 @@ function fileReader(name: string, note: (text: string) => void) {
       for (const reader of readers.values()) reader.loseTrack(lastMs);
       startedAtMs = atMs;
       isRecording = cast !== undefined;
+      hasWholeTurns = recording?.judged !== undefined;
       isObserved &&= recording?.isObserved === true;
       isShared = new Set(Object.keys(cast ?? {}).map(participantOf)).size > 1;
       for (const reader of readers.values()) reader.begin(atMs);

@@ -1,5 +1,10 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { callZootrope } from '../../node/fixtures/call-zootrope.ts';
+import { writeTrace } from '../../trace/ndjson.ts';
 import { sampled } from '../../../e2e/suite/sampled.ts';
 import { summaryOf } from '../../text/verdict.ts';
 import type { Trace } from '../../trace/record.ts';
@@ -184,6 +189,18 @@ test('a false belief is kept whole, with everybody who held meanwhile, wherever 
       expect(isPartial(belief!)).toBe(!run.isObserved);
     }
   });
+});
+
+test('open tells the whole false belief too, although most turns during it were trimmed', async () => {
+  const works = new Works(true, 1);
+  works.freeze('eve', '/busy', 80, 100);
+  const { header, records } = works.scene.trace({}, scale, judgeLock);
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'run.ndjson');
+  writeFileSync(file, writeTrace({ header: { ...header, startedAt: '2027-01-01T00:00:00.000Z' }, records }));
+  const [told] = /eve wrongly believed for 8\.\d s/.exec(wordsOf({ header, records }))!;
+  expect((await callZootrope('open', file, '--out', `${file}.svg`)).stdout).toContain(told);
 });
 
 test('one failed call is kept, wherever it was', () => {
