@@ -2,7 +2,6 @@
 import { wordsOf } from '../../pictures/timeline/lanes/words-of.ts';
 import { faultIntervals } from '../../analysis/facts/faults.ts';
 import { grantsOf } from '../../analysis/facts/holdings.ts';
-import { callOutcomes } from '../../analysis/facts/overload.ts';
 import { stepsOf } from '../../analysis/facts/steps.ts';
 import { isLate, writesOf } from '../../analysis/facts/writes.ts';
 import { type RunView, viewOf } from '../../pictures/timeline/run-view.ts';
@@ -161,7 +160,7 @@ export function cutOf(run: RunView, { setup, calls }: Plan, injected: readonly T
   if (isQuiet(run)) return undefined;
   const settleMs = setup.progress?.settleMs ?? setup.restMs ?? 0;
   const faults = dueAfter(atMs - settleMs - expiryMs(setup) + 1);
-  const busy = setup.served ? unanswered(run, setup) : busyAt(run, setup);
+  const busy = (setup.unanswered ?? busyAt)(run, setup);
   return busy.length + faults.length > 0 ? { atMs, limit: 'time', busy, faults } : undefined;
 }
 
@@ -179,24 +178,6 @@ function busyAt({ trace, endMs }: RunView, setup: Setup): CutShort['busy'] {
   const changedMs = stepsOf(trace, machine).findLast(({ from, to }) => topOf(from) !== topOf(to))?.atMs ?? 0;
   const mayChange = Math.max(changedMs, ...Object.values(starts)) + settleMs + expiryMs(setup) > endMs;
   return mayChange || busy.some(({ does }) => does !== 'waits') ? busy : [];
-}
-
-/** Calls leave nothing running, so a run of them that isn't quiet has one under way, unless it waits for a lost message. */
-function unanswered({ trace, endMs }: RunView, { names, served, sources }: Setup): CutShort['busy'] {
-  if (sources) {
-    const pending = callOutcomes(trace, sources).filter(({ result }) => result === 'pending');
-    return [...new Set(pending.map(({ who }) => who))].map((who) => ({ who, does: 'waits' }));
-  }
-  const timers = new Map<string, number>();
-  for (const { actor, set = {}, cancelled = [] } of stepsOf(trace)) {
-    for (const id of cancelled) timers.delete(`${actor} ${id}`);
-    // A first caller's patience is no part of the text.
-    if (!actor.endsWith('/asker')) for (const id in set) timers.set(`${actor} ${id}`, set[id]!);
-  }
-  const isServing = stepsOf(trace, served).some(({ atMs, effects }) =>
-    effects.some((effect) => effect.type === 'work' && atMs + Number(effect['forMs']) > endMs),
-  );
-  return isServing || [...timers.values()].some((dueMs) => dueMs > endMs) ? [{ who: names[0]!, does: 'calls' }] : [];
 }
 
 export function scenarioOf(

@@ -32,6 +32,7 @@ import { withNetworkHops } from './network-hops.ts';
 import { forCallers } from './picture/for-callers.ts';
 import { healthCues, outageTypes, serviceStatesFor } from './service-outages.ts';
 import { latencyCues, mergeActors, serviceChanges, type BuiltSetup } from './setup.ts';
+import { unanswered } from './unanswered.ts';
 
 /** Callers of a service that may fail or hang. They can have a timeout, retries or a shared breaker. */
 export function callSetup(participants: Participants): BuiltSetup {
@@ -228,6 +229,7 @@ export function calledService(target: string, resources: readonly Participant[])
   const setup: Omit<BuiltSetup, 'actors' | 'starts' | 'lanes'> = {
     served: 'service',
     retouch: forCallers,
+    unanswered,
     check: checkCallReferences,
     cues: [
       ...latencyCues(declarations),

@@ -14,6 +14,7 @@ import { backoffOf } from './backoff-of.ts';
 import { findAction, findInAny, retriesOf, type Participants } from './participants.ts';
 import { forCallers } from './picture/for-callers.ts';
 import { latencyCues, type BuiltSetup } from './setup.ts';
+import { unanswered } from './unanswered.ts';
 
 const defaultChargeMs = 100;
 
@@ -41,6 +42,7 @@ export function paymentSetup(participants: Participants): BuiltSetup {
     names,
     served: charging,
     retouch: forCallers,
+    unanswered,
     actors: {
       ...asker('customer', `${name}/retry`, { patienceMs: 120_000, key }),
       ...stack(name, retryLayer(endpointLayer(api), policy), { callers: ['customer/asker'] }),

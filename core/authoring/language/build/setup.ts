@@ -31,6 +31,8 @@ export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockM
   restMs?: number;
   /** For participants that come to an end: the run goes on until they have. */
   progress?: Progress;
+  /** For callers: those whose calls are under way when the run ends. */
+  unanswered?: (run: RunView, setup: Setup) => { who: string; does: 'waits' | 'calls' }[];
   /** For callers with a rate: how long they have to call, and their actors if they call for another time. */
   calling?: { planFor: (faults: readonly FaultAt[]) => CallPlan; until: (forMs: number) => Actors };
   /** When they stop, once the run is planned. */
