@@ -12,7 +12,7 @@ test('a saved timeline shows a call that failed long ago in a burst, and a live 
     for (const end of ends) end();
   }
   const trace = scene.trace({}, 0.1);
-  const [{ fromMs, toMs }] = trace.header.recording!.judged!.failures;
+  const { fromMs, toMs } = trace.header.recording!.judged!.failures[0]!;
   const [saved, live] = [false, true].map((isLive) => recordingTimeline(narrativeOf(trace, isLive)));
   expect(saved.startMs).toBeLessThanOrEqual(fromMs);
   expect(saved.endMs).toBeGreaterThanOrEqual(toMs);
