@@ -144,7 +144,7 @@ function doubtsAbout(trial: Trial<Cluster>): string[] {
 /** A client that writes or sends a request after its loss, and before its next turn, still believes that it holds the lock. */
 function lateWorkAfter(
   { lost }: LockLoss,
-  { path, holdings }: Incident,
+  { path, holdings, losses }: Incident,
   { observer, claims }: Trial<Cluster>,
 ): Aftermath | undefined {
   const { session } = lost.ephemeral;
@@ -153,12 +153,15 @@ function lateWorkAfter(
   const againMs = holdings.find(
     (next) => next.fromMs >= lost.toMs && observer.nameOf(next.ephemeral.session) === name,
   )?.fromMs;
+  // After a further loss, its work tells nothing about this one.
+  const lostAgainMs = losses.flatMap(({ lost: next }) =>
+    next.toMs > lost.toMs && observer.nameOf(next.ephemeral.session) === name ? next.toMs : [],
+  );
+  const untilMs = Math.min(againMs ?? Infinity, ...lostAgainMs);
   const late = claims
     .flatMap(({ violations }) => violations)
     .filter(({ lock, readers, event }) => lock === path && !readers && (!event || event.session !== undefined))
-    .filter(
-      (own) => own.atMs >= lost.toMs && own.atMs <= (againMs ?? Infinity) && observer.nameOf(own.session) === name,
-    )
+    .filter((own) => own.atMs >= lost.toMs && own.atMs <= untilMs && observer.nameOf(own.session) === name)
     .sort((a, b) => a.atMs - b.atMs);
   if (late.length === 0) return undefined;
   const writes = late.flatMap(({ event, atMs }) => (event ? [] : atMs));
