@@ -50,7 +50,9 @@ function beliefsOf(life: Life, truth: Truth): Belief[] {
     const znode = truth.znodes.findLast((own) => ownerOf(truth, own) === who && own.created[0] < begun.notedMs!)!;
     const later = log.slice(at + 1);
     const stop = later.find(({ type }) => type === 'stops');
-    const belief = { who, life, znode, from: momentOf(life, begun), to: stop ? momentOf(life, stop) : end };
+    // A process notes that it stops, and releases later in the same turn.
+    const to: Bracket = stop ? [momentOf(life, stop)[0], Math.min(stop.at[1], end[1])] : end;
+    const belief = { who, life, znode, from: momentOf(life, begun), to };
     if (style !== 'withLock') return [belief];
     // `withLock` ends only after its work, so the last sure sign of its belief is a try whose signal hasn't aborted.
     const own = stop ? later.slice(0, later.indexOf(stop)) : later;
