@@ -5,7 +5,8 @@
   import { stepTime } from '../../../../core/text/duration.ts';
   import type { Cursor } from '../../../debugger/cursor.svelte.ts';
 
-  const { steps, troubles, cursor }: { steps: readonly StageStep[]; troubles: readonly number[]; cursor: Cursor } = $props();
+  const { steps, troubles, cursor }: { steps: readonly StageStep[]; troubles: readonly number[]; cursor: Cursor } =
+    $props();
 
   const mostAtFirst = 8;
   let showsAll = $state(false);
@@ -20,7 +21,7 @@
 
 {#if troubles.length > 0}
   <section aria-labelledby="troubles">
-    <h2 id="troubles">What went wrong, latest first</h2>
+    <h2 id="troubles">Failures and recoveries, latest first</h2>
     <ol reversed>
       {#each shown as index (keyOf(index))}
         {@const step = steps[index]!}
