@@ -122,7 +122,7 @@ export function requestClaim(check: CheckPaths, context: ClaimContext): LockClai
 
   function finding(): CheckFinding {
     if (violations.length > 0 && locks.wasUsed()) {
-      const others = violations.length > 1 ? `; ${violations.length} requests in all had no lock` : '';
+      const others = violations.length > 1 ? `; ${violations.length} requests in all broke the check` : '';
       return { whyBroken: `${reasons[0]}${others}`, gaps: [], caveats: [] };
     }
     const gaps = [doubt, lookalike, service.gap()].filter((gap) => gap !== undefined);
