@@ -295,7 +295,8 @@
   /* It is as easy to hit as any button, without spreading the lines. */
   .story button {
     margin-block: -10px;
-    text-decoration: underline var(--line);
+    text-decoration-line: underline;
+    text-decoration-color: var(--line);
     text-underline-offset: 3px;
   }
   /* The headline changes with the run, and what stands beneath it mustn't jump. */
