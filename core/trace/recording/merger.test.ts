@@ -62,6 +62,23 @@ describe('a znode that goes', () => {
     expect(deletionsIn(scene.trace())).toEqual(['expired']);
   });
 
+  test('has expired although the answer to a probe’s own ping is read after a later ping has been sent', () => {
+    const { scene, ana, turn } = holding();
+    const send = (xid: number, op: string) => {
+      const message = { type: 'request', xid, request: { op } };
+      const event = { type: 'submit', id: 'session/own', request: { op } };
+      ana.step(turn.session.id, event, undefined, { type: 'send', message });
+    };
+    send(1000, 'multi');
+    ana.isRunning = false;
+    scene.wait(timeoutMs + 100);
+    scene.delete(turn.znode);
+    scene.wait(1000);
+    send(-2, 'ping');
+    ana.step(turn.session.id, { type: 'received', message: { type: 'reply', xid: -2, error: null } });
+    expect(deletionsIn(scene.trace())).toEqual(['expired']);
+  });
+
   test('with a session that was stopped has not expired', () => {
     const { scene, ana, turn } = holding();
     ana.write({ kind: 'stop', id: turn.session.id });

@@ -166,7 +166,8 @@ export class SessionReader implements MachineReader {
     if (gone !== undefined) locks.get(parentOf(gone))?.contenders.gone(gone, atMs);
     const xid = numberOf(message, 'xid');
     const sent = message.type === 'reply' ? this.#pending.get(xid) : undefined;
-    if (!sent) return undefined;
+    // Each probe is preceded by a ping that isn't recorded. Answers come in order, so one that overtakes an older request is that ping's.
+    if (!sent || (xid === pingXid && this.#pending.keys().next().value !== xid)) return undefined;
     this.#pending.delete(xid);
     const error = textOf(message, 'error');
     if (error !== 'SessionExpired') this.#lease?.answered(sent.sentMs);
