@@ -25,7 +25,7 @@ export type Words = Record<string, string>;
 const belief =
   /(\w+) wrongly believed for (at least )?([\d.]+) (ms|s) that it (?:held|was the leader of) [^.]*(?:\.|$)/;
 const holders =
-  /^ Meanwhile, (?:no other client [^.,]*|(.*?) (?:each )?(?:held|led)[^.,]*)(?:(?:, but one was always free)?, so the limit of \d was (not )?(exceeded))?\./;
+  /^ Meanwhile, (?:no other client [^.,]*|(.*?) (?:each )?(?:held|led)[^.,]*)(?:, so the limit of \d was (not )?(exceeded))?\./;
 
 const band =
   /(\w+) (?:thinks it still (?:holds the lock|holds a permit|leads)|is wrong) for (at least )?([\d.]+) (ms|s)\b/g;

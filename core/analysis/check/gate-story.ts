@@ -90,7 +90,7 @@ export function tellFalseBelief({ gate, hasAllGrants }: GateAccount, belief: Fal
   const nobody = hasAllGrants ? `no other client ${held}` : `no other client is known to have ${held}`;
   const limit =
     gate.kind === 'semaphore' && gate.permits !== undefined && (isOverLimit || hasAllGrants)
-      ? `${isOverLimit ? '' : ', but one was always free'}, so the limit of ${gate.permits} was ${isOverLimit ? '' : 'not '}exceeded`
+      ? `, so the limit of ${gate.permits} was ${isOverLimit ? '' : 'not '}exceeded`
       : '';
   const others = names.length === 0 ? nobody : tellHolders(gate.kind, names) + limit;
   return `${beliefClause(gate, belief)}. Meanwhile, ${others}.`;
