@@ -206,7 +206,7 @@ const table: Record<string, Row> = {
   },
   'lessons/*': {
     may: [
-      ...inCore('collections trace machines text scenario facts check search painters cast lanes incidents'),
+      ...inCore('collections trace machines text scenario facts check search painters readers cast lanes incidents'),
       ...allDrawings,
       'lessons/kit',
     ],
@@ -558,7 +558,9 @@ const read = (file: string) => readFileSync(join(import.meta.dirname, file), 'ut
 process.chdir(import.meta.dirname);
 const files = walk('.');
 const code = files.filter((file) => /\.(ts|js|svelte)$/.test(file) && !/\.(d\.ts|min\.js)$/.test(file));
-const imports = code.flatMap((file) => importsOf(file, read(file)));
+/** A listing is part of the reader's program, and not of ours. */
+const isListing = (file: string) => /^lessons\/[^/]+\/code\/.*\.js$/.test(file);
+const imports = code.filter((file) => !isListing(file)).flatMap((file) => importsOf(file, read(file)));
 
 describe('the table of imports', () => {
   test('is kept by every import', () => {

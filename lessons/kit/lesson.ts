@@ -11,6 +11,7 @@ import {
   type EnsembleSettings,
 } from '../../core/simulator/scenario/scenario.ts';
 import type { StoryScene } from '../../core/pictures/stage/read/cast.ts';
+import { generatedCode } from '../../core/pictures/stage/read/generated/listings.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incidents/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
@@ -168,6 +169,7 @@ interface LessonParts<K extends string, C extends string>
       | 'turns'
       | 'explains'
       | 'language'
+      | 'code'
       | 'scene'
       | 'readLog'
       | 'sources'
@@ -229,7 +231,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     ...(parts.turns && { turns: parts.turns }),
     topic: parts.topic,
     minutes: parts.minutes ?? 6,
-    language: parts.language,
+    code: parts.code ?? generatedCode(parts.language),
     scene: parts.scene,
     explains: parts.explains,
     readLog: parts.readLog,

@@ -1,4 +1,5 @@
 import type { Check } from '../../core/analysis/check/verdict.ts';
+import type { ChooseCode } from '../../core/pictures/stage/read/code/listing.ts';
 import type { TimelineSpec } from '../../core/pictures/timeline/timeline-of.ts';
 import type { Cue, Scenario } from '../../core/simulator/scenario/scenario.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
@@ -23,6 +24,8 @@ export interface Model {
   /** The first is the default. */
   variants: readonly Variant[];
   figure: Omit<TimelineSpec, 'words' | 'harms'>;
+  /** Chooses the listing of each box, from the files in the folder `code`. */
+  code?: ChooseCode | undefined;
   /** These describe what happened in a run. Of equally serious facts, the first becomes the heading. */
   outcome: readonly OutcomeReader[];
   /** A released edition whose stored runs the current one can't open. See `editionOf`. */

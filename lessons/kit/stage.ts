@@ -71,8 +71,8 @@ export function stagedRun(lesson: Model, trace: Trace, ghost?: StoryRun): Run {
   const figure = drawOnce(lesson, trace, run.endMs + 1);
   const whoIs = (id: string) => (isLesson(lesson) ? lesson.story.names[id] : undefined) ?? run.whoIs(id);
   const { harms, says } = whatHappened(lesson, trace);
-  const language = isLesson(lesson) ? lesson.language : undefined;
-  return { ...run, language, whoIs, actors, figure, harms, verdict: says, ...comparisonOf(lesson, trace, ghost) };
+  const { code } = lesson;
+  return { ...run, code, whoIs, actors, figure, harms, verdict: says, ...comparisonOf(lesson, trace, ghost) };
 }
 
 /** A remedy, or another variant that is claimed to reach the lesson's goal. */

@@ -16,6 +16,7 @@ import { lesson } from '../kit/lesson.ts';
 import { enters, type Event, hears, refused, withKnobs, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { boHasWritten, learnsLate, luckyOrder } from './checks.ts';
+import { code } from './code/index.ts';
 import { earlier } from './earlier/edition.ts';
 import { turnOf, writtenTo } from './lanes.ts';
 import { firstWrite, freezeDecided, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
@@ -62,7 +63,7 @@ export default lesson({
   question: 'Ana holds the lock and freezes for 20 s. Who writes the report?',
   minutes: 14,
   path: 'Locks and sessions',
-  language: 'javascript',
+  code,
   explains: 'overlapping-holders',
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,

@@ -448,12 +448,10 @@ export interface StageJob extends Lifetime {
   abandoned?: Instant;
 }
 
-/** A few lines of Python or JavaScript for what a process's machines do, or a reader's own code. */
+/** A lesson's code for what a process's machines do, or a reader's own code. */
 export interface StageListing {
   lines: CodeLine[];
-  /** The same lines in their wording for a wide card. Absent if they are equal. */
-  uncut?: string[];
-  /** The code that a fix has changed, uncut. */
+  /** The code that a fix has changed. */
   before?: string[];
   /** What the lines are, if they aren't code. */
   title?: string;
@@ -464,7 +462,7 @@ export interface StageListing {
 }
 
 export interface CodeLine {
-  /** At most 44 characters in a lesson. */
+  /** At most 60 characters in a lesson. */
   text: string;
   /** The characters that differ from the lesson's baseline. */
   changed?: [from: number, to: number];

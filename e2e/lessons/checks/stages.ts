@@ -20,12 +20,9 @@ export function expectStepsWithoutColours({ model, view }: SharedRuns, choices: 
 
 export function expectCodeInEveryBox({ model, view }: SharedRuns, choices: Choices): void {
   const { trace, stage } = view(choices);
-  expect(codeProblems(stage(), trace, actorsIn(model, trace))).toEqual([]);
-  const withoutCode = stage().boxes.filter(
-    (box) => 'listing' in box && box.listing?.lines.every(({ text }) => text.startsWith('#')),
-  );
-  const advice =
-    'these boxes have no code; give each a retry, breaker or timeout layer, or a listing in core/pictures/stage/read/code';
+  expect(codeProblems(stage(), trace, actorsIn(model, trace), model.code)).toEqual([]);
+  const withoutCode = stage().boxes.filter((box) => 'listing' in box && box.listing?.title !== undefined);
+  const advice = 'these boxes have no code; give each a listing in the lesson’s folder code';
   expect(
     withoutCode.map(({ id }) => id),
     advice,

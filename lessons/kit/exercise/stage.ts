@@ -54,7 +54,7 @@ function pacedStage({ staging: { speed, drawingSpeed } = {} }: Exercise, run: Ru
 function stagedRun(run: ExerciseRun, figure: Timeline): Run {
   const trace = cropped(run.trace, figure.endMs);
   const actors = withSpawned(run.actors, trace);
-  return { ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run), language: 'javascript' };
+  return { ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run) };
 }
 
 function withReadersZnodes(stage: Stage, { figure, trace }: Run): Stage {

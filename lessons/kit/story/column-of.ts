@@ -117,6 +117,5 @@ function programIn(text: string, { figure }: ProseScope, beats: readonly BeatTex
   const listing = owner && 'listing' in owner ? owner.listing : undefined;
   if (!listing) throw new RangeError(`the figure "${id}" has no code${box ? ` for "${box}"` : ''}`);
   const folds = foldsOf(findBeat(beats, id)!);
-  const taught = listing.lines.filter(({ topic = '' }) => !folds.includes(topic)).map((line) => line.text);
-  return taught.length < listing.lines.length ? taught : (listing.uncut ?? taught);
+  return listing.lines.filter(({ topic = '' }) => !folds.includes(topic)).map((line) => line.text);
 }

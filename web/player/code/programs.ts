@@ -23,7 +23,7 @@ export interface ListedProgram {
 /** In a stream of calls with more moves than this, a mark would only flicker. */
 const mostMoves = 60;
 
-const textsOf = ({ listing }: CodeOwner): string[] => listing.uncut ?? listing.lines.map(({ text }) => text);
+const textsOf = ({ listing }: CodeOwner): string[] => listing.lines.map(({ text }) => text);
 
 /** @param open the box to prefer, where several run nearly the same code. */
 export function programsOf(stage: Stage, open: string | undefined, isDiff: boolean): ListedProgram[] {

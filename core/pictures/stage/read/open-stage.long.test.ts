@@ -27,13 +27,13 @@ const runOf = (lesson: Model, variant = 'as-written') =>
 
 /** The stage gets no records in advance, and each harm only at its record. */
 function open(
-  { actors, words, trace, language, harms: all }: Pick<Run, 'language' | 'actors' | 'words' | 'trace' | 'harms'>,
+  { actors, words, trace, code: choose, harms: all }: Pick<Run, 'code' | 'actors' | 'words' | 'trace' | 'harms'>,
   more?: Partial<Cast>,
 ) {
   const feed = new Feed();
   const harms: Harm[] = [];
   feed.all.forEach(({ seq }) => harms.push(...all.filter((harm) => harm.seq === seq)));
-  const code = stageCode({ language, trace: { header: trace.header, records: [] } });
+  const code = stageCode({ code: choose, trace: { header: trace.header, records: [] } });
   return { feed, stage: openStage(feed, { ...plainNaming, actors, words, harms, ...more }, code) };
 }
 

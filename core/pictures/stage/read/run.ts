@@ -2,7 +2,8 @@ import type { Harm } from '../../../analysis/check/harm.ts';
 import type { Timeline } from '../../timeline/timeline.ts';
 import type { RunView } from '../../timeline/run-view.ts';
 import type { Actors } from '../../../kernel/actor.ts';
-import type { StoryScene } from './cast.ts';
+import type { Cast, StoryScene } from './cast.ts';
+import type { ChooseCode } from './code/listing.ts';
 
 /** A judged run of a lesson, a text or an exercise. Its trace may still be growing. */
 export interface Run extends RunView {
@@ -13,11 +14,14 @@ export interface Run extends RunView {
   baseline?: Actors;
   /** The settings that it changes from that variant, such as `Session timeout: 40 s`. */
   settings?: readonly { before: string; after: string }[];
-  /** Of its listings; Python by default. */
-  language?: 'javascript' | undefined;
+  /** Gives the boxes their listings. A client without one lists its states in words. */
+  code?: ChooseCode | undefined;
   scene?: StoryScene | undefined;
   /** What its judge has found, in the order of their records. */
   harms: readonly Harm[];
   /** The judge's sentence on all of them. By default, they are listed. */
   verdict?: string;
 }
+
+/** A cast, together with the facts of the run on which its listings depend. */
+export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'settings' | 'code'>;

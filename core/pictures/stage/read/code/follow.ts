@@ -9,13 +9,7 @@ import type { Feed, Stream } from '../../../../trace/feed.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { RecordOf } from '../../../../trace/record.ts';
 import { merged, picked } from '../open-tracks.ts';
-import type { ListingLine, Program } from './listing.ts';
-
-export interface ProgramCode {
-  /** The machine that it is about. Another machine's line takes precedence, since that machine works for this one. */
-  main: string;
-  lines: readonly ListingLine[];
-}
+import type { ListingLine, Program, ProgramCode } from './listing.ts';
 
 /** Where a program is after a record. */
 export interface Position {

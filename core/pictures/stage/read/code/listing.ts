@@ -1,7 +1,4 @@
-/**
- * The types and helpers for writing a listing, which is the code that a box shows for its machines. The other files of
- * this folder have the listings.
- */
+/** A listing is the code that a box shows for its machines. A lesson has its listings in its folder `code`. */
 
 import { type Step, stepsOf } from '../../../../analysis/facts/steps.ts';
 import type { Status } from '../../stage.ts';
@@ -13,28 +10,32 @@ import type { Trace } from '../../../../trace/record.ts';
 import { addressOf } from '../actors.ts';
 import type { Cast } from '../cast.ts';
 import { picked } from '../open-tracks.ts';
-import type { Run } from '../run.ts';
-
-/** A cast, together with the facts of the run on which the wording of its listings depends. */
-export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'settings' | 'language'>;
 
 /** The machines behind one box. */
-export interface Program extends Pick<Run, 'language'> {
+export interface Program {
   /** The actors of this box. */
   own: Actors;
   /** All actors of the run. */
   actors: Actors;
-  /** Used to blame a line, and for wordings that depend on what happens. The trace of an open run has no records. */
+  /** Used to blame a line. The trace of an open run has no records. */
   trace: Trace;
-  /** What its code calls the actor at an address: `stock`, `model`. */
-  nounOf: (address: string) => string;
 }
 
+export interface ProgramCode {
+  /** The machine that it is about. Another machine's line takes precedence, since that machine works for this one. */
+  main: string;
+  lines: readonly ListingLine[];
+  /** JavaScript by default. */
+  language?: 'python' | undefined;
+  /** What the lines are, if they aren't code. */
+  title?: string;
+}
+
+/** @returns undefined if it has no code for these machines. */
+export type ChooseCode = (program: Program) => ProgramCode | undefined;
+
 export interface ListingLine {
-  /** With several wordings, the first that fits the card is used. */
-  text: string | readonly string[];
-  /** Replaces `text` in a JavaScript program, where `false` leaves the line out. */
-  js?: ListingLine['text'] | false;
+  text: string;
   /** What a story's `fold` setting calls it. Readers see this name on the fold. */
   topic?: string;
   /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
@@ -67,9 +68,6 @@ export interface Blame {
   note: string;
 }
 
-/** An entry is `false` where the machine's input leaves that line out. */
-export type Lines = readonly (ListingLine | false)[];
-
 /** @returns the steps of the program's first actor that runs this machine. */
 export function ownSteps({ own, trace }: Program, machine: MachineId): readonly Step[] {
   const address = addressOf(own, machine);
@@ -80,12 +78,6 @@ export function ownSteps({ own, trace }: Program, machine: MachineId): readonly 
 /** @returns these states of a machine, in the form that `ListingLine.at` takes. */
 export function states<Id extends MachineId>(machine: Id, ...names: StateOf<Id>[]): QualifiedState[] {
   return names.map((name) => `${machine}:${name}` as QualifiedState);
-}
-
-/** @returns the lines as the body of a block. */
-export function indented(lines: Lines): Lines {
-  const indent = (text: ListingLine['text']) => [text].flat().map((wording) => `  ${wording}`);
-  return lines.map((line) => line && { ...line, text: indent(line.text), ...(line.js && { js: indent(line.js) }) });
 }
 
 /** @param read returns the text that a step sets, null if it clears the value, and undefined if it leaves it alone. */
@@ -103,23 +95,4 @@ export function valuesIn(
 
 export function blameAt(from: Instant | undefined, note: string): Blame | undefined {
   return from && { from, note };
-}
-
-/** @returns a duration as Python's libraries take it: `0.5`. */
-export function seconds(ms: number): string {
-  return String(Number((ms / 1000).toFixed(3)));
-}
-
-/** @returns `The stock` → `stock`, `/shop/base-price` → `base_price`. */
-export function identifier(name: string): string {
-  const [last = ''] = name
-    .slice(name.lastIndexOf('/') + 1)
-    .toLowerCase()
-    .split(/[,:]/);
-  const word = last.replace(/^(the|an?)[ -]/, '').replace(/[^\p{L}\d]+/gu, '_');
-  return /^\p{L}/u.test(word) ? word : `_${word}`;
-}
-
-export function isLimit(value: number | undefined): value is number {
-  return value !== undefined && Number.isFinite(value);
 }

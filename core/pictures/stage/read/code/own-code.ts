@@ -9,7 +9,7 @@ import { instantOf, type Track } from '../../track.ts';
 import { excerpt } from '../../../../text/excerpt.ts';
 import { participantOf } from '../../../../trace/participant-of.ts';
 import type { Trace } from '../../../../trace/record.ts';
-import { type Lines, type Program, states } from './listing.ts';
+import { type Program, type ProgramCode, states } from './listing.ts';
 
 type CardCode = Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'>;
 
@@ -22,11 +22,12 @@ function targetOf(requests: readonly OwnRequest[]): string {
 }
 
 /** The listing of a crowd of callers that run somebody's own code. */
-export function relayCode({ trace }: Program): Lines {
-  return [
+export function relayCode({ trace }: Program): ProgramCode {
+  const lines = [
     { text: targetOf([...ownRequestsOf(trace).values()]), at: states('relay', 'calling') },
     { text: 'waiting in your code', at: states('relay', 'running') },
   ];
+  return { main: 'relay', lines };
 }
 
 const mostListed = 50;

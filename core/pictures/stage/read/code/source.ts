@@ -10,7 +10,7 @@ import { stateOf } from '../boxes/states.ts';
 import type { Cast } from '../cast.ts';
 import { openTrack, put, trackOf } from '../open-tracks.ts';
 import type { BoxRole } from '../roles.ts';
-import type { CodeCast } from './listing.ts';
+import type { CodeCast } from '../run.ts';
 
 export function runsSource({ actors }: Cast, { members: [who = ''] }: Pick<BoxRole, 'members'>): boolean {
   return actors[`${who}/caller`]?.machine.id === 'program' || actors[who]?.machine.id === 'programmedStore';

@@ -1,6 +1,4 @@
-import { stepsOf } from '../../../../analysis/facts/steps.ts';
-import { type Words, wordsFor } from '../../../words/state-words.ts';
-import type { ByMachine, MachineId, QualifiedState } from '../../../../machines/catalogue.ts';
+import type { ByMachine, MachineId } from '../../../../machines/catalogue.ts';
 import { breakerCode } from './breaker.ts';
 import {
   arrivalsCode,
@@ -12,11 +10,13 @@ import {
   retryCode,
   timeoutCode,
 } from './calls.ts';
-import type { ProgramCode } from './follow.ts';
+import type { ChooseCode } from '../code/listing.ts';
+import { blameOf, checksOf } from './checks.ts';
 import { addressOf, inputOf } from '../actors.ts';
-import type { ListingLine, Lines, Program } from './listing.ts';
+import { identifier, type ListingLine, type Lines, type Program } from './listing.ts';
+import { hasSeveralServices } from './locks.ts';
+type ProgramCode = { main: string; lines: ListingLine[] };
 import { checkingHolderCode, electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
-import { relayCode } from './own-code.ts';
 import { cacheCode } from './cache.ts';
 import { idempotencyCode } from './policies.ts';
 import { quorumReadCode, registerCode, rollbackCode, sagaCode } from './quorums.ts';
@@ -54,7 +54,6 @@ const listings: ByMachine<(program: Program) => Lines> = {
   idempotencyAsWritten: idempotencyCode,
   gate: gateCode,
   retry: retryCode,
-  relay: relayCode,
   breaker: breakerCode,
   callTimeout: timeoutCode,
   appender: appenderCode,
@@ -72,7 +71,7 @@ const listings: ByMachine<(program: Program) => Lines> = {
 };
 
 /** @returns undefined if there is no code for these machines. */
-export function programCode(program: Program): ProgramCode | undefined {
+function programCode(program: Program): ProgramCode | undefined {
   const machines = (Object.keys(listings) as MachineId[]).filter(
     (machine) => addressOf(program.own, machine) !== undefined,
   );
@@ -93,25 +92,28 @@ function isScaffolding({ own, trace }: Program, machine: MachineId): boolean {
   return machine === 'asker' || machine === 'arrivals' || machine === 'lookup';
 }
 
-const maxComments = 6;
-
-/** @returns a comment for each thing that the main machine does in this run, or can do in an open one, in the words of its states. */
-export function describe({ own, trace }: Program, words: Words): ProgramCode {
-  const addresses = Object.keys(own);
-  const address = addresses.find((candidate) => own[candidate]!.machine.id !== 'session') ?? addresses[0];
-  if (address === undefined) return { main: '', lines: [] };
-  const main = own[address]!.machine.id;
-  const statesByWord = new Map<string, QualifiedState[]>();
-  const visited = stepsOf(trace, address).flatMap(({ actor, to }) => (actor === address ? [to] : []));
-  for (const state of new Set(visited.length > 0 ? visited : Object.keys(words[address] ?? {}))) {
-    const { word } = wordsFor(words, address, state);
-    statesByWord.set(word, [...(statesByWord.get(word) ?? []), `${main}:${state.split(' + ')[0]}` as QualifiedState]);
-  }
-  const lines = [...statesByWord].map(([word, at]): ListingLine => ({ text: `# ${word}`, at }));
-  if (lines.length <= maxComments) return { main, lines };
-  const rest: ListingLine = {
-    text: '# does something else',
-    at: lines.slice(maxComments - 1).flatMap(({ at = [] }) => at),
+export function generatedCode(language: 'javascript' | undefined): ChooseCode {
+  return (given) => {
+    const program = { ...given, language, nounOf: (address: string) => identifier(address.split('/')[0]!) };
+    const store = Object.entries(given.own).find(([, actor]) => checksOf(actor, language).length > 0);
+    if (store) {
+      if (hasSeveralServices(given.actors)) return undefined;
+      const blame = blameOf(...store, given.trace);
+      const lines = checksOf(store[1], language).map((text, at) => ({
+        text,
+        flaw: () => (blame?.line === at ? { note: '', ...blame } : undefined),
+      }));
+      return { main: store[1].machine.id, lines };
+    }
+    const code = programCode(program);
+    return (
+      code && {
+        ...code,
+        lines: code.lines.map((line) => ({
+          ...line,
+          text: [line.text].flat().find(({ length }) => length <= 44) ?? [line.text].flat().at(-1)!,
+        })),
+      }
+    );
   };
-  return { main, lines: [...lines.slice(0, maxComments - 1), rest] };
 }

@@ -1,0 +1,14 @@
+import { report, stopWork, work, zk } from './app.js';
+
+// @at lockHolder:waiting @name lock
+const lock = await zk.lock('/report');
+zk.on('expired', stopWork);
+try {
+  // @at lockHolder:calling.working lockHolder:calling.hanging
+  const text = await work();
+  // @at lockHolder:calling.writing @name write
+  await report.write(text);
+} finally {
+  // @at lockHolder:leaving
+  await lock.release();
+}
