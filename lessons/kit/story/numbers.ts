@@ -10,12 +10,12 @@
  *     {token of bo-writes}                    its fencing token, numbered as in the figures: 2
  *     {fault-length}, {fault-starts}          the beat's timed fault; also {fault-ends}
  *     {waitMs}                                one of the lesson's `numbers`
- *     {~ bo-takes-the-lock}                   rounded to whole seconds
+ *     {~ bo-takes-the-lock}                   rounded to whole seconds, but never to zero
  */
 import { shownToken } from '../../../core/analysis/facts/fencing-numbers.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
-import { amountOf } from './amount-of.ts';
+import { amountOf, roundedTo } from './amount-of.ts';
 import { recordOf } from './events.ts';
 import type { Lesson } from '../lesson.ts';
 import type { FaultTiming } from './story.ts';
@@ -35,7 +35,7 @@ export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf,
     });
     if (value!.text !== undefined && !less) return value!.text;
     const amount = value!.amount - (less?.amount ?? 0);
-    return amountOf(rounded ? Math.round(amount / 1000) * 1000 : amount, value!.unit);
+    return amountOf(rounded ? roundedTo(1000, amount) : amount, value!.unit);
   });
 }
 
