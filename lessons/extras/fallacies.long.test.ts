@@ -3,6 +3,7 @@ import { range } from '../../core/collections/range.ts';
 import { textWidth } from '../../core/pictures/shapes/shape.ts';
 import { lessons } from '../index.ts';
 import { type Fallacy, fallacies, linkedLessons } from './fallacies.ts';
+import { administrator, timeoutsOf } from './fallacies/administrator.ts';
 import { fallacyClip } from './fallacies/clip.ts';
 import { cost, workers } from './fallacies/cost.ts';
 import { latency, pageLoad } from './fallacies/latency.ts';
@@ -106,6 +107,11 @@ test('the key cures random losses too, and a plain retry doesn’t', () => {
     }).length;
   expect(harmedRuns('key')).toBe(0);
   expect(harmedRuns('retry')).toBeGreaterThan(15);
+});
+
+test('Ana counts on the session that she asked for, unless she reads what was granted', () => {
+  const assumedMs = (fix?: string): number => timeoutsOf(runFallacy(administrator, { level: 6, fix })).assumedMs;
+  expect([undefined, 'longer', 'granted'].map(assumedMs)).toEqual([20_000, 60_000, 6000]);
 });
 
 test('a local cache spares every customer but the first', () => {

@@ -176,7 +176,12 @@ export const fallacies: readonly Fallacy[] = [
     setting:
       'Ana holds a lock and packs orders. Her link to ZooKeeper will drop for 11 s. If her session runs out, Bo takes over.',
     legend: 'Above is the length of Ana’s session. Below is who has the lock, and who packs which order.',
-    code: ['zk = connect(session=20)', 'timeout = 20', 'while since(acked.sent) < timeout - 2:', '  pack_next_order()'],
+    code: [
+      'zk = connect(session=20)',
+      'timeout = zk.requested_session',
+      'while since(acked.sent) < timeout - 2:',
+      '  pack_next_order()',
+    ],
     fault: 'Let ops cap sessions',
     levels: [40, 20, 10, 8, 6, 4],
     formatLevel: (seconds) => `at most ${seconds} s`,
@@ -188,7 +193,7 @@ export const fallacies: readonly Fallacy[] = [
     remedy: 'Read back what you were given.',
     rule: 'Your settings are requests, and somebody else has the last word. Read back what you were given.',
     limits:
-      'Ana counts from when she sent the last request that ZooKeeper acknowledged, and not from when she noticed the silence. The cap is the servers’ maxSessionTimeout, and Java’s client reports the grant in getSessionTimeout(). A packer who freezes after the check can still outlive the lock. Only a fencing token stops that.',
+      'Ana counts from when she sent the last request that ZooKeeper acknowledged, and not from when she noticed the silence. The cap is the servers’ maxSessionTimeout, and Java’s client reports the grant in getSessionTimeout(). A packer who freezes after the check can still outlive the lock. Only the resource can stop that, by checking a fencing token or a version.',
     proof: 'not harm in longer at 40; harm in longer at 6; not harm in granted at 6',
     relatedLesson: 'two-holders',
     terms: ['session', 'fencing-token'],

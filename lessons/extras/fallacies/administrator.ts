@@ -29,7 +29,6 @@ export const packMs = 1460;
 export const outage = { fromMs: 2500, toMs: 13_500 };
 export const endMs = 18_000;
 const path = '/packing';
-const assumedMs = 20_000;
 /** A packer stops this long before its timeout, so that the last parcel is done in time. */
 const marginMs = 2000;
 
@@ -140,11 +139,11 @@ export const administrator: FallacySystem = {
   startMs: 300,
   speed: 3.2,
   scenario: ({ level, fix }) => {
-    const askedMs = fix === 'longer' ? 60_000 : assumedMs;
+    const askedMs = fix === 'longer' ? 60_000 : 20_000;
     const app = participant(packer, {
       askedMs,
       readsGrant: fix === 'granted',
-      timeoutMs: assumedMs,
+      timeoutMs: askedMs,
       contactMs: 0,
       order: 0,
     });
