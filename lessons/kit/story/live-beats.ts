@@ -7,7 +7,7 @@ import type { Located } from './column-text.ts';
 import { type BeatText, type Item, listedBeatsIn, parseStory, withApostrophes } from './markdown.ts';
 import { knownName, type Reporter, withProblems } from './problems.ts';
 import { answerIn, checkAnswers, type ScriptItem, scriptItemIn } from './script-items.ts';
-import type { Beat, Choice } from './story.ts';
+import type { Beat, Choice, EndPlay } from './story.ts';
 
 export interface LiveBeat extends BeatIds {
   heading: string;
@@ -53,9 +53,10 @@ export function liveStoryOf(primer: Primer, markdown: string, services: Services
     const texts = parseStory(markdown, reporter.report);
     const end = texts.find(({ kind }) => kind === 'end');
     const played = texts.filter((text) => text !== end && text.id !== '');
+    const compiled = played.flatMap((text) => reporter.attempt(text.line, [], () => [compileBeat(text, context)]));
     return {
-      beats: played.flatMap((text) => reporter.attempt(text.line, [], () => [compileBeat(text, context)])),
-      ending: end && compileEnding(end, context),
+      beats: compiled,
+      ending: end && compileEnding(end, compiled, context),
       snippet: end?.fence?.lines.join('\n'),
     };
   });
@@ -98,10 +99,20 @@ function wordsOf(text: BeatText, context: Context): Pick<LiveBeat, 'id' | 'was' 
   return { id, ...(was && { was }), heading: withUnbrokenTimes(text.heading), html: render(text.body, context) };
 }
 
-function compileEnding(text: BeatText, context: Context): LiveStory['ending'] {
+function compileEnding(text: BeatText, beats: readonly LiveBeat[], context: Context): LiveStory['ending'] {
   if (text.id !== 'end') context.report(text.line, 'a primer’s ending has the id {#end}');
-  for (const { line } of text.items) context.report(line, 'a primer’s ending has no list, only its rule and its code');
-  return { ...wordsOf(text, context), kind: 'end', runs: [] };
+  const plays = text.items.flatMap((item) => context.attempt(item.line, [], () => [endPlayIn(item, beats, context)]));
+  return { ...wordsOf(text, context), kind: 'end', runs: [], plays };
+}
+
+function endPlayIn(item: Item, beats: readonly LiveBeat[], context: Context): EndPlay {
+  const [, id, goal = '', cross, title = ''] = /^(\S+) until (\S+)( ✗)? \[(.+)\]$/.exec(item.key) ?? [];
+  if (id === undefined)
+    throw new RangeError('a primer’s ending lists its pictures: "- FIGURE until GOAL [TITLE]: RESULT"');
+  const ids = beats.map((beat) => beat.id);
+  const goals = beats[ids.indexOf(knownName('figure', id, ids))]!.goals.map(({ when }) => when);
+  const met = goals.indexOf(knownName('goal', goal, goals)) + 1;
+  return { beat: id, met, title, note: render(item, context), mark: cross ? 'harm' : 'holds' };
 }
 
 function compileBeat(text: BeatText, context: Context): LiveBeat {

@@ -85,8 +85,18 @@ export type Beat =
 interface Ending {
   /** The broken run, then the fixed one. A primer has none. */
   runs: EndRun[];
+  /** What a primer shows instead. */
+  plays?: EndPlay[];
   /** The topics of the lines of code that are folded. */
   folds?: string[];
+}
+
+/** A primer's figure, at the instant when “Show me” has met some of its goals. */
+export interface EndPlay extends Pick<EndRun, 'title' | 'note'> {
+  beat: string;
+  /** How many goals that is. */
+  met: number;
+  mark: 'harm' | 'holds';
 }
 
 export interface EndRun {
