@@ -92,6 +92,18 @@ test('the new case replies to a wrong line, keeps it, and shows the fix with the
   await expect(unit.locator('.reply')).toHaveCount(0);
 });
 
+test('starting over asks the new case again', async ({ page }) => {
+  await page.goto('clocks.html#spot-it');
+  const unit = unitWith(page, '.new-case');
+  await unit.locator('button.line', { hasText: 'WHERE' }).click();
+  await expect(unit).toHaveAttribute('data-done', 'true');
+  await page.getByRole('navigation', { name: 'Chapters' }).getByRole('button').click();
+  await page.getByRole('button', { name: 'Fold it up and start over' }).click();
+  await expect(unit).toHaveCount(0);
+  await page.goto('clocks.html#spot-it');
+  await expect(unit).toHaveAttribute('data-done', 'false');
+});
+
 test(
   'on a phone, the exercise opens a link’s code, judges it, and keeps the reader’s draft',
   { tag: '@ci' },

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from 'playwright/test';
 import { stepOf } from '../../lessons/extras/path.ts';
 import { route } from '../../lessons/extras/route.ts';
-import { button, card, goToTheEnd, nextLink, openFigure, units } from './column-page.ts';
+import { button, card, goToTheEnd, nextLink, openFigure, units, untilAtRest } from './column-page.ts';
 import { watchForTrouble } from './page.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -49,6 +49,8 @@ test('“Continue” stays on the route', async ({ page }) => {
   await expect(link(page, 'Continue')).toHaveAttribute('href', new RegExp(`^\\./${first}\\.html\\?course=essentials`));
   await link(page, 'Continue').click();
   await goToTheEnd(page);
+  // A look at another lesson changes nothing, even if its figure plays.
+  await untilAtRest(await openFigure(page, 'lease.html#guess'));
   await page.goto('');
   await expect(link(page, 'Continue')).toHaveAttribute('href', `./${second}.html?course=essentials`);
   await expect(link(page, 'Continue')).toContainText(`2 of ${route.stops.length}`);

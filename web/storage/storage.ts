@@ -40,6 +40,9 @@ export function writeInTab(key: string, value: string): void {
   tryStorage(() => sessionStorage.setItem(prefix + key, value));
 }
 
+/** Where the reader's answer to a lesson's new case is stored. */
+export const caseAnswerKey = (lesson: string): string => `said:${lesson}/case`;
+
 /** For each beat, in the order of the story: its number, then those of the beats that it has replaced. */
 export type BeatNumbers<Id = number> = readonly (readonly Id[])[];
 

@@ -1,7 +1,16 @@
 /** How much of a lesson is on the page. It only ever grows at the end, so nothing moves while the reader is using it. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { ColumnBlock } from '../../../lessons/kit/story/column.ts';
-import { furthestIn, markSeen, reachedIn, readStored, seenIn, writeStored } from '../../storage/storage.ts';
+import {
+  caseAnswerKey,
+  furthestIn,
+  markSeen,
+  reachedIn,
+  readStored,
+  removeStored,
+  seenIn,
+  writeStored,
+} from '../../storage/storage.ts';
 import { blockIndexOf, type ColumnStory } from './column-story.ts';
 
 const modeKey = 'column/all-at-once';
@@ -74,8 +83,9 @@ export class Unfolding {
     writeStored(modeKey, isOn ? 'yes' : 'no');
   }
 
-  /** Folds the lesson up for the next visit. The reader's progress stays. */
+  /** Folds the lesson up for the next visit, with its new case unanswered. The reader's progress stays. */
   forget(): void {
+    removeStored(caseAnswerKey(this.#story.id));
     writeStored(`column:${this.#story.id}`, '');
     writeStored(modeKey, 'no');
   }

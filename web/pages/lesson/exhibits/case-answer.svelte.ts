@@ -1,5 +1,5 @@
 import type { Choice, NewCase } from '../../../../lessons/kit/story/story.ts';
-import { readStored, writeStored } from '../../../storage/storage.ts';
+import { caseAnswerKey, readStored, writeStored } from '../../../storage/storage.ts';
 
 export interface CaseAnswer {
   readonly chosen: Choice | undefined;
@@ -14,7 +14,7 @@ export interface CaseAnswer {
 
 /** The reader's answer to a story's last question. They can try again, and the last answer is stored on their device. */
 export function createCaseAnswer(lesson: string, { choices, marked, isByLine }: NewCase): CaseAnswer {
-  const key = `said:${lesson}/case`;
+  const key = caseAnswerKey(lesson);
   const stored = readStored(key);
   let chosen = $state.raw(choices.find(({ id }) => id === stored));
 
