@@ -17,6 +17,7 @@ import type { FixDiff, Story } from '../../lessons/kit/story/story.ts';
 import { type HtmlContent, type Markup, markup, type PageParts, trusted } from '../html.ts';
 import { formatCourse, gamePage, stepLink } from '../pages/course/course.ts';
 import { courseOf, planName, summaryName } from '../pages/course/ready.ts';
+import { codeLines } from './code-lines.ts';
 import { cached } from './generator/cache.ts';
 import { headTags } from './previews/link-previews.ts';
 import { runOf } from './runs.ts';
@@ -171,7 +172,7 @@ function summaryPage(root: string, ready: ReadyCourse): PageParts {
 
 interface Fix extends FixDiff {
   /** All of the code that it changes first. */
-  code: string;
+  code: string[];
 }
 
 /** @returns the remedy that wins. In a story without one, it's the last run that its end shows. */
@@ -187,13 +188,14 @@ function fixOf(root: string, lesson: Lesson): Fix {
     const listings = [variant, original].flatMap((id) => listingsOf(stagedRun(lesson, run(id))));
     const ownerOf = ({ text }: DiffLine) => listings.find(({ lines }) => lines.some((line) => line.text === text));
     const changed = fix.diff.filter(({ sign }) => sign === '+').map(ownerOf)[0]?.lines ?? [];
-    return { ...fix, code: changed.map(({ text }) => text).join('\n') };
+    return { ...fix, code: changed.map(({ text }) => text) };
   });
 }
 
 /** A diff needs the whole code beside it. Without a snippet, that is the lesson's own, and the diff adds nothing. */
 function fixHtml(fix: Fix, { snippets: [snippet] = [] }: Story): HtmlContent {
-  return snippet ? [diffHtml(fix), codeHtml(`With ${snippet.ranWith}`, snippet.code)] : codeHtml(fix.name, fix.code);
+  if (!snippet) return codeHtml(fix.name, codeLines(fix.code));
+  return [diffHtml(fix), codeHtml(`With ${snippet.ranWith}`, codeLines(snippet.code.split('\n')))];
 }
 
 /** Without the stage beside it, a diff that changes several programs has to say which line is whose. */
@@ -202,14 +204,13 @@ function diffHtml({ name, diff }: Fix): Markup {
   const parts = names.map((owner) => {
     const lines = diff.filter((line) => line.owner === owner);
     const indent = Math.min(...lines.map(({ text }) => text.search(/\S/)));
-    const lineHtml = ({ sign, text }: DiffLine) =>
-      sign === '+' ? markup`<ins>+ ${text.slice(indent)}</ins>` : markup`<del>− ${text.slice(indent)}</del>`;
-    return [names.length > 1 && `# ${owner}`, lines.map(lineHtml)];
+    const signed = lines.map(({ sign = ' ', text }) => `${sign} ${text.slice(indent)}`);
+    return [names.length > 1 && markup`<b>${owner}</b>`, codeLines(signed, true)];
   });
   return codeHtml(name, parts);
 }
 
 const codeHtml = (caption: string, code: HtmlContent): Markup =>
-  markup`<figure><figcaption>${caption}</figcaption><pre tabindex="0">${code}</pre></figure>`;
+  markup`<figure><figcaption>${caption}</figcaption><pre>${code}</pre></figure>`;
 
 const textOf = (root: string, { id }: Lesson) => beatsIn(readFileSync(`${root}/lessons/${id}/story.md`, 'utf8'));

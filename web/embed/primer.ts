@@ -5,6 +5,7 @@ import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
 import { requestedBeat } from '../../lessons/kit/element/primer-attributes.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
+import codeText from '../player/code/code-text.css?inline';
 import legend from '../player/legend.css?inline';
 import type { PrimerData } from '../../lessons/kit/source/open/poster-beat.ts';
 import { openBeat } from '../player/open-beat.ts';
@@ -26,7 +27,7 @@ export interface PrimerFile {
 }
 
 const sheet = new CSSStyleSheet();
-sheet.replaceSync(stageLooks + legend + components);
+sheet.replaceSync(stageLooks + legend + codeText + components);
 
 /** @param from the address of the primer's file. @param site from `SITE_URL`, if the build had it. */
 export function primerLoader(primer: Primer, data: PrimerData, from: string, site?: string) {

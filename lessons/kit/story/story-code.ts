@@ -1,4 +1,5 @@
 /** What a story needs to know about the stage's code: its topics, and what a fix changes. */
+import { groupBy } from '../../../core/collections/group-by.ts';
 import { listingsOf, type NamedListing } from '../../../core/pictures/stage/read/code-box.ts';
 import { type DiffLine, diffOf } from '../../../core/pictures/stage/read/code/changes.ts';
 import type { Trace } from '../../../core/trace/record.ts';
@@ -27,18 +28,17 @@ export function fixDiff(lesson: Lesson, runOf: RunOf, id: string, original = bas
  */
 function codeDiff(before: readonly NamedListing[], after: readonly NamedListing[]): DiffLine[] {
   const textsOf = ({ lines }: NamedListing) => lines.map(({ text }) => text);
-  const lines = after.flatMap((listing) => {
+  const changes = after.flatMap((listing) => {
     const same = before.find(({ id }) => id === listing.id);
     const candidates = same ? [textsOf(same)] : [[], ...before.map(textsOf)];
     const [diff] = candidates.map((old) => diffOf(old, textsOf(listing))).sort((a, b) => a.length - b.length);
-    return diff!.map((line) => ({ line, name: listing.name.replace(/^The /, '') }));
+    return diff!.length > 0 ? [{ diff: diff!, name: listing.name.replace(/^The /, '') }] : [];
   });
-  const distinct = lines.flatMap(({ line }) => {
-    const alike = lines.filter((other) => other.line.sign === line.sign && other.line.text === line.text);
-    return alike[0]!.line === line ? [{ line, owner: [...new Set(alike.map(({ name }) => name))].join(', ') }] : [];
+  const alike = groupBy(changes, ({ diff }) => JSON.stringify(diff.map(({ sign, text }) => [sign, text])));
+  return [...alike.values()].flatMap((group) => {
+    const owner = group.map(({ name }) => name).join(', ');
+    return group[0]!.diff.map((line) => (alike.size > 1 ? { ...line, owner } : line));
   });
-  const isMixed = distinct.some(({ owner }) => owner !== distinct[0]!.owner);
-  return distinct.map(({ line, owner }) => (isMixed ? { ...line, owner } : line));
 }
 
 /** For a fix that changes no code: the knobs that it turns. */

@@ -1,6 +1,7 @@
 /** An outline as HTML. */
 import { gradeMarks } from '../../../lessons/kit/story/grade-marks.ts';
 import { type HtmlContent, type Markup, markup, toHtml, trusted } from '../../html.ts';
+import { codeLines } from '../code-lines.ts';
 import type { OutlineBlock, OutlineText, StillBlock } from './blocks.ts';
 
 type DrawStill = (block: StillBlock) => Markup;
@@ -20,7 +21,7 @@ function blockHtml(block: OutlineBlock, draw: DrawStill): HtmlContent {
     case 'paragraph':
       return markup`<p>${textHtml(block)}</p>`;
     case 'code':
-      return codeHtml(block.lines, block.isDiff);
+      return markup`<pre>${codeLines(block.lines, block.isDiff)}</pre>`;
     case 'still':
       return figureHtml(block, draw);
     case 'table':
@@ -37,14 +38,6 @@ function textHtml({ label, text, html = '' }: OutlineText): Markup {
 }
 
 const gradeAttribute = ({ grade }: OutlineText): HtmlContent => grade && markup` data-mark="${gradeMarks[grade]}"`;
-
-function codeHtml(lines: readonly string[], isDiff = false): Markup {
-  function lineHtml(line: string): Markup {
-    if (isDiff && line.startsWith('+')) return markup`<ins>${line}</ins>`;
-    return isDiff && line.startsWith('-') ? markup`<del>${line}</del>` : markup`<span>${line}</span>`;
-  }
-  return markup`<pre>${lines.map(lineHtml)}</pre>`;
-}
 
 function figureHtml(block: StillBlock, draw: DrawStill): Markup {
   const { title } = block;

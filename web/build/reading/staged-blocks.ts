@@ -79,7 +79,7 @@ function outcomeOf(made: MadeTry): OutlineText {
 function diffBlocks(diff: readonly DiffLine[]): OutlineBlock[] {
   const owners = [...new Set(diff.map(({ owner }) => owner))];
   return owners.flatMap((owner): OutlineBlock[] => {
-    const lines = diff.filter((line) => line.owner === owner).map(({ sign, text }) => `${sign} ${text}`);
+    const lines = diff.filter((line) => line.owner === owner).map(({ sign = ' ', text }) => `${sign} ${text}`);
     const code: OutlineBlock = { is: 'code', lines, isDiff: true };
     return owners.length > 1 ? [{ is: 'paragraph', text: `${owner}:` }, code] : [code];
   });

@@ -4,7 +4,7 @@
   import { reuseUnchanged } from '../reuse-unchanged.ts';
   import type { CodeRow } from './code-rows.ts';
   import CodeText from './CodeText.svelte';
-  import { isEdited } from './tokens.ts';
+  import { isEdited } from './line-html.ts';
 
   interface Props {
     rows: readonly CodeRow[];
@@ -17,7 +17,7 @@
 </script>
 
 <div class="lines" style:--seats={seats}>
-  {#each reuse(rows) as { line, isRunning, people = [], values = [], blame, laterBlame, fold }, at (fold ? 'fold' : at)}
+  {#each reuse(rows) as { line, isWords, isRunning, people = [], values = [], blame, laterBlame, fold }, at (fold ? 'fold' : at)}
     <div
       class="line"
       data-sign={line.sign}
@@ -38,6 +38,7 @@
           <button type="button" aria-expanded={fold.isOpen} onclick={onfold}>
             <span>{counted(fold.count, 'lines')} of detail</span>
           </button>
+        {:else if isWords}<span class="said">{line.text}</span>
         {:else}<CodeText {line} />{/if}
         {#if blame}<b class="blame">{blame}</b>
         {:else if laterBlame || values.length > 0}
@@ -130,9 +131,8 @@
     column-gap: 0.6em;
     min-width: 0;
   }
-  /* A badge stands right beside its line. */
-  .body > :global(.code-text) {
-    flex-grow: 0;
+  .said {
+    font: 1.1em / var(--row) var(--sans);
   }
   button {
     display: flex;

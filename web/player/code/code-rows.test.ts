@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { wholeDiffOf } from '../../../core/pictures/stage/read/code/changes.ts';
 import { type CodeRow, withFolds } from './code-rows.ts';
-import { tokensOf } from './tokens.ts';
+import { lineHtml } from './line-html.ts';
 
 const rowsOf = (texts: string): CodeRow[] => texts.split('').map((text) => ({ line: { text } }));
 
@@ -20,7 +20,11 @@ test('a closed fold takes over its lines’ marks, and an open one has lost no l
 
 test('only the changed word of an edited line is marked, and its text stays whole', () => {
   const [, edited] = wholeDiffOf(['  if not jobs:  # empty'], ['  while not jobs:  # empty']);
-  const tokens = tokensOf(edited);
-  expect(tokens.filter(({ isChanged }) => isChanged)).toMatchObject([{ text: 'while' }]);
-  expect(tokens.map(({ text }) => text).join('')).toBe(edited.text);
+  const { html } = lineHtml(edited);
+  expect(html.match(/changed">[^<]*/g)).toEqual(['changed">while']);
+  expect(html.replace(/<.*?>/g, '')).toBe(edited.text);
+});
+
+test('markup in a line stays text', () => {
+  expect(lineHtml({ text: 'show("<img src=x>", a <b) // <i>' }).html).not.toMatch(/<(img|b|i)\b/);
 });

@@ -3,6 +3,8 @@ import type { ListedLine } from '../../../core/pictures/stage/read/code/changes.
 /** A line of code at one moment of a run. */
 export interface CodeRow {
   line: ListedLine;
+  /** The line is in plain words, such as a state's, and isn't set as code. */
+  isWords?: boolean;
   isRunning?: boolean;
   people?: { letter: string; place: number; isStopped: boolean }[];
   values?: { text: string; tone?: string | undefined }[];

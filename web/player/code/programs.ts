@@ -56,6 +56,7 @@ export function rowsAt(stage: Stage, program: ListedProgram, now: Now, columns: 
   const lead = running.find(({ id }) => id === owner.id) ?? running[0];
   return lines.map((line) => ({
     line,
+    isWords: owner.listing.title !== undefined,
     isRunning: lead !== undefined && lineOf(lead) === line.index,
     people: running
       .filter((card) => lineOf(card) === line.index)

@@ -115,6 +115,9 @@
   [aria-pressed='true'] {
     background: var(--wash);
   }
+  .line > :global(.code-text) {
+    flex: auto;
+  }
   .marked .line {
     box-shadow: inset 4px 0 var(--violated);
     background: color-mix(in srgb, var(--violated) 14%, var(--panel));

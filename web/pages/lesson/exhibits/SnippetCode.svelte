@@ -16,12 +16,9 @@
     <span>{snippet.ranWith ? `Tested against this fault with ${snippet.ranWith}.` : snippet.title}</span>
     {#if canCopy}<CopyButton text={snippet.code} />{/if}
   </p>
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <pre
-    tabindex="0"
-    role="region"
-    aria-label={snippet.title}
-    style:--columns={columns}>{#each lines as line, at (at)}<CodeText line={{ text: `${line}\n` }} />{/each}</pre>
+  <pre role="region" aria-label={snippet.title} style:--columns={columns}>{#each lines as line, at (at)}<CodeText
+        line={{ text: `${line}\n` }}
+      />{/each}</pre>
 </div>
 
 <style>
@@ -34,9 +31,6 @@
   }
   .listing {
     container-type: inline-size;
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
     overflow: hidden;
     border: 1px solid var(--hair);
     border-radius: 12px;
@@ -51,21 +45,13 @@
   }
   pre {
     margin: 0;
-    overflow: auto;
     padding: var(--gap) calc(var(--gap) + 4px);
     /* As large as its lines allow: a character is 0.6 em wide. */
     font: clamp(13px, min(152cqw / var(--columns), 15px), 1.2em) / 1.5 var(--mono);
   }
-  @media print {
-    pre {
-      white-space: pre-wrap;
-    }
-  }
-  pre:focus-visible {
-    outline-offset: -3px;
-  }
   @media (max-width: 900px) {
     pre {
+      padding-inline: 10px 6px;
       font-size: 13px;
       line-height: 1.35;
     }

@@ -22,7 +22,7 @@
     --gap: 12px;
     --code-size: 13px;
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 340px), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 440px), 1fr));
     gap: 8px 20px;
   }
   .title {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { markChanges } from './changes.ts';
+import { diffOf, markChanges, wholeDiffOf } from './changes.ts';
 
 function marked(lines: string[], baseline: string[]): string[] {
   return markChanges(lines, baseline).map(({ text, changed }) =>
@@ -24,4 +24,30 @@ test.each([
 test('an added line is marked as a whole, and a removed one marks nothing', () => {
   expect(marked(['a()', '  b()', 'd()'], ['a()', 'd()'])).toEqual(['a()', '  «b()»', 'd()']);
   expect(marked(['a()', 'd()'], ['a()', 'b()', 'd()'])).toEqual(['a()', 'd()']);
+});
+
+test.each([
+  ['a loop around a block', ['+for (;;) {', '   if (a) {', '     b();', '   }', '+}']],
+  ['a block before another', ['+if (c) {', '+  d();', '+}', '+', ' if (a) {', '   b();', ' }']],
+  ['a statement that passes blank lines', ['-', '-', ' a();', '+', '+']],
+  ['an edited condition', ['-if (a) {', '+while (a) {', '   b();', ' }']],
+])('the brackets and blank lines of a diff go with their statements: %s', (name, diff) => {
+  const without = (sign: string) => diff.filter((line) => line[0] !== sign).map((line) => line.slice(1));
+  const before = without('+').map((text) => (name.includes('around') ? text.slice(2) : text));
+  expect(wholeDiffOf(before, without('-')).map(({ sign = ' ', text }) => sign + text)).toEqual(diff);
+});
+
+test('a bracket or a blank line is not what a new line was edited from', () => {
+  expect(marked(['retry(call);'], ['', ');'])).toEqual(['«retry(call);»']);
+});
+
+test('a short diff keeps every bracket, and shows where it leaves code out', () => {
+  const diff = diffOf(['a();', 'b();'], ['a();', '', 'for (;;) {', '  if (c) {', '    b();', '  }', '}']);
+  expect(diff.map(({ sign = ' ', text }) => sign + text)).toEqual([
+    '+for (;;) {',
+    '+  if (c) {',
+    '     …',
+    '+  }',
+    '+}',
+  ]);
 });

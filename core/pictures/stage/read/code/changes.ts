@@ -17,29 +17,6 @@ export function markChanges(lines: readonly string[], baseline: readonly string[
   return marked;
 }
 
-export interface DiffLine extends CodeLine {
-  sign: '+' | '-';
-  /** Whose line it is, in a diff that changes several programs. */
-  owner?: string;
-}
-
-/** @returns the lines that were removed and added, in the order of a unified diff. */
-export function diffOf(before: readonly string[], after: readonly string[]): DiffLine[] {
-  const marked = markChanges(after, before);
-  const diff: DiffLine[] = [];
-  let [from, beforeFrom] = [0, 0];
-  for (const [at, beforeAt] of [...commonLines(after, before), [after.length, before.length] as const]) {
-    diff.push(...before.slice(beforeFrom, beforeAt).map((text): DiffLine => ({ sign: '-', text })));
-    diff.push(...marked.slice(from, at).map((line): DiffLine => ({ sign: '+', ...line })));
-    [from, beforeFrom] = [at + 1, beforeAt + 1];
-  }
-  // A line that only moves into or out of a block has not changed.
-  const isMoved = (line: DiffLine) =>
-    diff.some(({ sign, text }) => sign !== line.sign && text.trim() === line.text.trim());
-  const changed = diff.filter((line) => !isMoved(line));
-  return changed.length > 0 ? changed : diff;
-}
-
 export interface ListedLine extends CodeLine {
   sign?: '+' | '-';
   /** In the new code. A removed line has none. */
@@ -60,22 +37,58 @@ export function wholeDiffOf(before: readonly string[], after: readonly string[])
   return listed;
 }
 
+export interface DiffLine extends ListedLine {
+  /** Whose line it is, in a diff that changes several programs. */
+  owner?: string;
+}
+
+/** @returns the lines that were removed and added, without the blank ones. An ellipsis stands for the code between them. */
+export function diffOf(before: readonly string[], after: readonly string[]): DiffLine[] {
+  const lines = wholeDiffOf(before, after).filter(({ text }) => text.trim() !== '');
+  return lines.slice(0, lines.findLastIndex(({ sign }) => sign) + 1).flatMap((line, at) => {
+    if (line.sign) return line;
+    return lines[at - 1]?.sign ? { text: `${' '.repeat(indentOf(line.text))}…` } : [];
+  });
+}
+
 type Pair = readonly [number, number];
 
-/** @returns the indexes of a longest common subsequence. Indentation alone is no change. */
+const indentOf = (text: string): number => text.search(/\S/);
+const hasWords = (text: string): boolean => /[\p{L}\d]/u.test(text);
+
+/** @returns for a line of closing brackets, the line that opens them. */
+function openerOf(lines: readonly string[], at: number): string | undefined {
+  const indent = indentOf(lines[at]!);
+  return lines.findLast((text, index) => index < at && indentOf(text) === indent)?.trim();
+}
+
+/**
+ * What it is worth to take two lines for the same one. Indentation alone is no change. Blank lines and closing brackets are
+ * everywhere, so they never outweigh a statement, and a bracket goes with the line that opens it.
+ */
+function likeness(a: readonly string[], i: number, b: readonly string[], j: number): number {
+  if (a[i]!.trim() !== b[j]!.trim()) return 0;
+  if (hasWords(a[i]!)) return 100;
+  return Number(a[i] === b[j]) + (a[i]!.trim() !== '' && openerOf(a, i) === openerOf(b, j) ? 5 : 0);
+}
+
+/** @returns the indexes of the common subsequence that is worth the most. */
 function commonLines(a: readonly string[], b: readonly string[]): Pair[] {
+  const none = { worth: 0, pairs: [] as Pair[] };
   // For each line of `b`, the result from there on and from line `i + 1` of `a`.
-  let below: Pair[][] = [];
+  let below: (typeof none)[] = [];
   for (let i = a.length - 1; i >= 0; i--) {
-    const row: Pair[][] = [];
+    const row: typeof below = [];
     for (let j = b.length - 1; j >= 0; j--) {
-      const [withoutA = [], withoutB = [], withoutBoth = []] = [below[j], row[j + 1], below[j + 1]];
-      if (a[i]!.trim() === b[j]!.trim()) row[j] = [[i, j], ...withoutBoth];
-      else row[j] = withoutA.length >= withoutB.length ? withoutA : withoutB;
+      const [withoutA = none, withoutB = none, withoutBoth = none] = [below[j], row[j + 1], below[j + 1]];
+      const best = withoutA.worth >= withoutB.worth ? withoutA : withoutB;
+      const worth = withoutBoth.worth + likeness(a, i, b, j);
+      const isPair = worth > withoutBoth.worth && worth >= best.worth;
+      row[j] = isPair ? { worth, pairs: [[i, j], ...withoutBoth.pairs] } : best;
     }
     below = row;
   }
-  return below[0] ?? [];
+  return below[0]?.pairs ?? [];
 }
 
 /** Two lines are unrelated if their shared ends are less than this part of the shorter one. */
@@ -84,6 +97,7 @@ const minShared = 0.6;
 /** Removes the candidate that `text` is an edit of. @returns it, or an empty line if there is none. */
 function takeClosest(text: string, candidates: string[]): string {
   const scores = candidates.map((candidate) => {
+    if (!hasWords(text) || !hasWords(candidate)) return 0;
     const [head, tail] = sharedEnds(text.trim(), candidate.trim());
     return (head + tail) / Math.min(text.trim().length, candidate.trim().length);
   });

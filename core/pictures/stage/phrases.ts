@@ -1,0 +1,38 @@
+/** Where a line of code may wrap, on a page and in a picture. */
+
+/** A part of a line that stays in one row, unless it is longer than a whole row. The spaces between phrases belong to none. */
+export interface Phrase {
+  from: number;
+  to: number;
+  /** It is a comment that begins with this marker, which each of its rows repeats. */
+  marker?: string;
+}
+
+/** The rows of a wrapped line hang by this many columns. That is two levels, so that they don't look like a block. */
+export const hangColumns = 4;
+
+export const stringPattern = /(?<quote>['"`])(?:\\.|(?!\k<quote>).)*\k<quote>/.source;
+export const commentPattern = /(?<=^| )(?<marker>#|\/\/|--) .*/.source;
+/** Short arguments stay with their call, and an opening bracket stays with the one before it. */
+const joinedPattern = /\([^()]{0,16}\)|\[[^[\]]{0,16}\]/.source;
+const breakPattern = /(?<end>[([](?![([{]|$)|(?:[,;:{]| (?:[-+:]?=|=>|&&|\|\||\?\?|and|or))(?= +[^ {]))/.source;
+const part = new RegExp([commentPattern, stringPattern, joinedPattern, breakPattern].join('|'), 'g');
+
+/** A phrase ends after an opening bracket, a comma or an operator, and before a comment. The first one includes the indent. */
+export function phrasesOf(text: string): Phrase[] {
+  const phrases: Phrase[] = [];
+  let from = 0;
+  function endAt(end: number, marker?: string): void {
+    const to = text.slice(0, end).trimEnd().length;
+    if (to <= from) return;
+    phrases.push({ from, to, ...(marker && { marker }) });
+    from = end + text.slice(end).search(/\S|$/);
+  }
+  for (const { 0: found, index, groups } of text.matchAll(part)) {
+    const { marker, end } = groups!;
+    if (marker) endAt(index);
+    if (marker ?? end) endAt(index + found.length, marker);
+  }
+  endAt(text.length);
+  return phrases;
+}
