@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/pictures/stage/stage.ts';
 import { instantAt, valueAt } from '../../core/pictures/stage/track.ts';
-import { linesAround } from '../../core/pictures/stage/paint/listings/code-excerpt.ts';
 import type { Decision } from '../../core/simulator/scenario/decision.ts';
 import { lessons } from '../index.ts';
 import { runOf } from './fixtures/means.ts';
@@ -149,12 +148,6 @@ test('a crowd has as many green dots as the model has slots, and ends past its l
   const tones = places.map((track) => valueAt(track, instantAt(700))!.tone);
   expect(tones.filter((tone) => tone === 'holds')).toHaveLength(5);
   expect(new Set(places.map((track) => track.at(-1)![2].line))).toEqual(new Set([listing.lines.length]));
-});
-
-test('a breaker’s picture folds its trials, and says so if its open time grows', () => {
-  const drawn = (name: string) => linesAround(card(stageNamed(name), 'breaker').listing, 0).map(([, { text }]) => text);
-  expect(drawn('circuit-breaker')).toContain('# half-open: 5 lines folded');
-  expect(drawn('circuit-breaker/recovery')).toContain('# for up to 5 s, then longer');
 });
 
 test('a shop whose rival has died isn’t blamed for a race', () => {

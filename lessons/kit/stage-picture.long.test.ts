@@ -87,7 +87,7 @@ describe('two workers with the same code', () => {
   const stage = staged('two-holders');
 
   test('share one listing', () => {
-    expect(textsAt(stage, { step: 0 }).filter((text) => text === 'await lock.release();')).toHaveLength(1);
+    expect(textsAt(stage, { step: 0 }).filter((text) => text.trim() === 'await lock.release();')).toHaveLength(1);
   });
 
   test('have the chart beside it on a desktop, and on a phone only when it is asked for', () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { shortLabelProblems } from '../../pictures/fixtures/short-label-problems.ts';
+import type { CardBox } from '../../pictures/stage/stage.ts';
 import { stageDrawing } from '../../pictures/views/stage.ts';
 import { run } from './index.ts';
 import { stageOfText } from './stage.ts';
@@ -36,18 +37,38 @@ test('boxes and rows have no article, unless it is part of a quoted name, and se
   expect(stage.steps.map(({ text }) => text).join(' ')).toMatch(/calls the gateway. The gateway gets an answer/);
 });
 
+/** @returns the clauses that a card is at, in turn. */
+function clausesAt(text: string, id: string): string[] {
+  const { listing, line } = stageOf(text).boxes.find((box): box is CardBox => box.id === id)!;
+  return line.flatMap(([, , index]) => listing.lines[index]?.text ?? []).filter((own, at, all) => own !== all[at - 1]);
+}
+
 test.each([
-  ['web calls payments', []],
-  ['web calls payments 5 times a second', []],
-  ['shop pays the bank', []],
-  [
-    'browser calls the gateway\ngateway calls inventory, tries 3 times\ninventory serves 5 calls at a time',
-    ['Gateway'],
-  ],
-])('only a caller that does more than call has code: %s', (text, names) => {
-  const { boxes } = stageOfText(run(text))!;
-  const coded = boxes.filter((box) => box.kind === 'card' && box.listing.lines.length > 0);
-  expect(coded.map(({ name }) => name)).toEqual(names);
+  ['ana', ['takes /a', '/b', 'works 2 seconds', 'writes the report', 'works 1 s']],
+  ['ana', ['stands for leader']],
+  ['ana', ['registers /services/ana']],
+  ['web', ['calls "The <b>Hague"']],
+])('the card of %s follows its author’s clauses: %s', (id, clauses) => {
+  expect(clausesAt(`${id} ${clauses.join(' and ')}`, id)).toEqual(clauses);
+});
+
+test('a card has the clauses of every sentence about it, and of no other', () => {
+  const text = 'shop pays the bank, tries 2 times\nthe shop waits 1 s between tries\n0 s: kill bank for 500 ms';
+  expect(clausesAt(text, 'shop')).toEqual(['pays the bank', 'waits 1 s between tries', 'pays the bank']);
+  const listed = stageOf(text).boxes.filter((box) => 'listing' in box && box.listing?.lines.length);
+  expect(listed).toMatchObject([{ id: 'shop', listing: { title: 'Scenario', lines: { length: 3 } } }]);
+});
+
+test('a crowd’s dots move from clause to clause', () => {
+  const { places } = stageOf('20 workers take /lock, work 1 s').boxes.find((box) => box.kind === 'crowd')!;
+  expect([...new Set(places[5]!.map(([, , { line }]) => line))]).toEqual([-1, 0, 1, 2]);
+});
+
+test('only the late writer’s clause is blamed, and not if the store refuses the write', () => {
+  const text = 'ana and bo take /lock, work 5 s, write the report\n2 s: pause ana for 30 s';
+  const blamed = (own: string) => stageOf(own).boxes.flatMap((box) => (box.kind === 'card' ? box.listing.blame : []));
+  expect(blamed(text)).toMatchObject([{ line: 2, note: 'assumes I hold it' }, undefined]);
+  expect(blamed(`${text}\nthe report checks tokens`)).toEqual([undefined, undefined]);
 });
 
 test('a still stage has a legend for the marks that it shows at that step', () => {

@@ -11,6 +11,7 @@ import { notTested, summaryOf } from '../../text/verdict.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { participantsOf } from './build/participants.ts';
 import { limitsOf } from './build/picture/lane-settings.ts';
+import { clauseListings } from './clause-listings.ts';
 import { harmsOf } from './judge/harms.ts';
 import { occurrences } from './judge/occurrences.ts';
 import { coverageOf } from './judge/untested.ts';
@@ -74,13 +75,14 @@ function seenHarms(played: TextRun, harms: readonly Harm[]): Harm[] {
 }
 
 /** @param played a valid text's run. One of somebody's own code must have been judged. */
-export function stagedRunOfText(played: Pick<TextRun, 'run' | 'setup'> | TextRun): Run {
+export function stagedRunOfText(played: Pick<TextRun, 'script' | 'run' | 'setup'> | TextRun): Run {
   const [run, setup] = [played.run!, played.setup!];
   const isOverHttp = 'judged' in played && run.trace.header.ownCode?.onDemand === true;
   const harms = isOverHttp ? seenHarms(played, harmsOf(run, setup)) : harmsOf(run, setup);
   // The text's own figure may end before the run does, and a figure leaves out what happens at its very end.
   const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: run, endMs: run.endMs + 1 };
-  return { ...run, harms, actors: setup.actors, figure: timelineOf(run.trace, spec) };
+  const code = clauseListings(played.script, harms);
+  return { ...run, harms, code, actors: setup.actors, figure: timelineOf(run.trace, spec) };
 }
 
 /** Adds what only the text knows: its times of day, its notes and its expectations. */

@@ -65,8 +65,9 @@ test.each([
 });
 
 test('the stage shows an expiry when the observer sees it, and “Why?” leads back through it', () => {
-  const { run, setup } = reopenText(recorded('real-text').trace);
-  const { stage, why } = stageWithCauses(stagedRunOfText({ run: run!, setup: setup! }));
+  const { stage, why } = stageWithCauses(stagedRunOfText(reopenText(recorded('real-text').trace)));
+  const { listing } = stage.boxes.find((box) => box.kind === 'card')!;
+  expect(listing.lines[0]!.text).toMatch(/^takes? \//);
   const { sessions } = stage.boxes.find((box) => box.kind === 'zookeeper')!;
   expect(sessions[0]).toMatchObject({ owner: 'ana', isExpired: true, to: { atMs: 6660.938 } });
   const takeover = stage.steps.find(({ text }) => text.includes('both believe'))!;

@@ -20,7 +20,7 @@ export function stageText(text: string): { staged: StagedText; played: PlayedTex
   const result = whole.run ? whole : runWithoutFaultyExpectations(text, whole.diagnostics);
   const { script, setup, scenario, run: view, figure, judged } = result;
   if (!setup || !scenario || !view || !figure) return undefined;
-  const debugged = debuggedRun(stagedRunOfText({ run: view, setup }), figure);
+  const debugged = debuggedRun(stagedRunOfText({ script, run: view, setup }), figure);
   annotateSteps(debugged.stage, result);
   const played = { text, script, setup, scenario, run: view };
   const failed = judged?.find(({ holds }) => !holds);

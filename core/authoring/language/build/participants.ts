@@ -10,7 +10,7 @@ import { serviceOf } from '../parse/services.ts';
 import type { Settings } from '../parse/settings.ts';
 
 /** A client or a resource, with the actions of all its declarations. */
-export type Participant = Omit<Declaration, 'names'> & { name: string };
+export type Participant = Omit<Declaration, 'names' | 'clauses'> & { name: string };
 
 /** The input of a builder. */
 export interface Participants extends Pick<Script, 'spellings'> {
@@ -43,7 +43,7 @@ export function participantsOf(script: Script): Participants {
 /** A later sentence can add to an earlier one: `the shop uses a key`. */
 function groupByName(declarations: readonly Declaration[]): Participant[] {
   const all: Participant[] = [];
-  for (const { names, ...declaration } of declarations)
+  for (const { names, clauses: _, ...declaration } of declarations)
     for (const name of names) {
       // What a resource does from some time on is a change of its own, and takes no additions.
       const known = all.find((other) => other.name === name && (other.atMs === undefined || topicOf(other)));

@@ -125,7 +125,8 @@ function parseDeclaration(line: string, all: readonly Token[], when: Trigger | u
   const hasVerb = isActionVerb(tokens[verbAt]?.text);
   if (subjects.length === 0 || subjects[0] === 'nobody' || !hasVerb)
     throw notUnderstood(when ? sourceText(line, all) : line);
-  const actions = splitClauses(tokens.slice(verbAt)).map((clause): Action => {
+  const clauses = splitClauses(tokens.slice(verbAt));
+  const actions = withBorrowedVerbs(clauses).map((clause): Action => {
     const action = matchAny(actionForms, clause);
     if (action) return action;
     throw notUnderstood(sourceText(line, clause));
@@ -137,7 +138,8 @@ function parseDeclaration(line: string, all: readonly Token[], when: Trigger | u
   const most = has('take', 'read', 'stand', 'register', 'pay') && !has('call') ? limits.participants : limits.callers;
   if (subjects.length > most) throw new ParseError('limit', tooManyParticipants);
   actions.forEach(checkAction);
-  return { names: subjects, isCrowd, ...(when && { atMs: when.atMs }), actions };
+  const written = clauses.map((clause) => sourceText(line, clause));
+  return { names: subjects, isCrowd, ...(when && { atMs: when.atMs }), actions, clauses: written };
 }
 
 /** A list of names, `20 workers` or a path. */
@@ -167,11 +169,16 @@ function splitClauses(tokens: readonly Token[]): Token[][] {
     if (![',', 'and', 'then'].includes(token.text) || tokens[at + 1]?.text === 'retry-after')
       clauses.at(-1)!.push(token);
     else if (clauses.at(-1)!.length > 0) clauses.push([]);
-  // In `takes /customers and then /orders`, the second clause borrows the verb of the first.
-  for (const [at, clause] of clauses.entries()) {
-    const before = clauses[at - 1];
-    if (before?.at(-1)?.kind === 'path' && clause.length === 1 && clause[0]!.kind === 'path')
-      clauses[at] = [...before.slice(0, -1), ...clause];
-  }
   return clauses.at(-1)!.length === 0 ? clauses.slice(0, -1) : clauses;
+}
+
+/** In `takes /customers and then /orders`, the second clause borrows the verb of the first. */
+function withBorrowedVerbs(clauses: readonly Token[][]): Token[][] {
+  const whole: Token[][] = [];
+  for (const clause of clauses) {
+    const before = whole.at(-1);
+    const borrows = before?.at(-1)?.kind === 'path' && clause.length === 1 && clause[0]!.kind === 'path';
+    whole.push(borrows ? [...before.slice(0, -1), ...clause] : clause);
+  }
+  return whole;
 }

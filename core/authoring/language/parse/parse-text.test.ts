@@ -14,7 +14,7 @@ function syntaxTree(text: string): unknown {
   expect(diagnostics).toEqual([]);
   return JSON.parse(
     JSON.stringify({ ...script, spellings: undefined }, (key, value: unknown) =>
-      ['line', 'lines', 'text'].includes(key) ? 0 : value,
+      ['line', 'lines', 'text', 'clauses'].includes(key) ? 0 : value,
     ),
   );
 }

@@ -60,6 +60,8 @@ export interface Declaration {
   /** When they start, if the line says. */
   atMs?: number;
   actions: readonly Action[];
+  /** Each action in the author's words. */
+  clauses: readonly string[];
 }
 
 export type Trigger = { atMs: number } | { after: ScriptEvent; byMs: number };

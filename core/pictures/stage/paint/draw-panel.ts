@@ -3,15 +3,13 @@ import { type Box, textWidth } from '../../shapes/shape.ts';
 import { rect } from '../../shapes/canvas.ts';
 import { divide, stack } from './divide.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
-import { blameNow, codeWidthOf, drawCode, drawHighlight } from './listings/draw-listing.ts';
 import { drawPart, partWeight } from './parts/table.ts';
 import { isStanding } from './parts/value.ts';
 import { isInline } from './plan-rows.ts';
 import { roomsOf } from './rooms.ts';
 import { baseline, centreOf, drawStatus, frameOf, inset, type Scene, writeFitting } from './scene.ts';
-import type { CodeLine, PanelBox, StageListing, StagePart, Status } from '../stage.ts';
+import type { PanelBox, StagePart, Status } from '../stage.ts';
 import { type Instant, valueAt } from '../track.ts';
-import { linesAround, shownLineCount } from './listings/code-excerpt.ts';
 
 /** A part with less room than this for each unit of its weight is left out. */
 const leastUnit = 22;
@@ -22,7 +20,7 @@ export function drawPanel(scene: Scene, panel: PanelBox): void {
   const isHarmed = panel.parts.some((part) => part.is === 'value' && valueAt(part.value, scene.now)?.tone === 'harm');
   if (isHarmed) rect(scene, 'ground harm', inset(frame, 0.75), 10);
   if (scene.plan.isAcross) drawColumn(scene, panel, frame);
-  else drawRow(scene, scene.plan.showsCode ? panel : { ...panel, listing: undefined }, frame);
+  else drawRow(scene, panel, frame);
 }
 
 /** The parts are stacked. The status stands beside the name if it always fits there, and otherwise at the foot. */
@@ -58,25 +56,6 @@ function drawRow(scene: Scene, panel: PanelBox, frame: Box): void {
   if (status)
     drawStatus(scene, status, [right, headY, 'end'], statusWidth(scene, panel, placed, nameWidth), sizes.text);
   for (const { part, room } of placed) drawPart(scene, part, room);
-  const listing = panel.listing && withCheckWrapped(scene, panel.listing, right - left);
-  const lines = listing ? linesAround(listing, blameNow(listing, scene)?.line ?? 0) : [];
-  for (const [row, [index, code]] of lines.entries()) {
-    const y = frame.y + frame.height - 4 - (lines.length - row) * sizes.line;
-    const isBlamed = blameNow(panel.listing!, scene)?.line === index;
-    if (isBlamed) drawHighlight(scene, { ...inset(frame, 4), y, height: sizes.line }, 'harm', true);
-    drawCode(scene, code, [left, y + sizes.line / 2], right - left, isBlamed ? 'ink' : '');
-  }
-}
-
-/** A check that would lose its action to an ellipsis takes the row of the assignment after it, which matters less. */
-function withCheckWrapped(scene: Scene, listing: StageListing, room: number): StageListing {
-  const [check, next, ...rest] = listing.lines;
-  const parts = /^(if .*:) (.*)$/.exec(check?.text ?? '');
-  if (!check || !parts || !/^\w+ = /.test(next?.text ?? '') || codeWidthOf(scene, check.text) <= room) return listing;
-  const wrapped = [parts[1]!, `  ${parts[2]}`].map((text): CodeLine =>
-    check.changed ? { text, changed: [0, text.length] } : { text },
-  );
-  return { ...listing, lines: [...wrapped, ...rest] };
 }
 
 type CountPart = StagePart & { is: 'count' };
@@ -92,8 +71,7 @@ interface Arrangement {
 function arrange(scene: Scene, panel: PanelBox): Arrangement {
   const frame = frameOf(scene, panel.id);
   const { sizes, width } = scene.plan;
-  const code = shownLineCount(panel.listing) * sizes.line;
-  const body = inset({ ...frame, height: frame.height - (code > 0 ? code + 4 : 0) }, sizes.padding, 0);
+  const body = inset(frame, sizes.padding, 0);
   const nameWidth = Math.min(body.width, textWidth(panel.name, sizes.name, true));
   const hasStatus = panel.status.some(([, , status]) => status !== null);
   const counts = panel.parts.filter((part) => part.is === 'count');

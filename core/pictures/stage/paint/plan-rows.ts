@@ -8,7 +8,6 @@ import { phoneWidth } from './phone.ts';
 import { partsInBox } from './plan-across.ts';
 import { type Sizes, tight, zookeeperRows } from './sizes.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from '../stage.ts';
-import { shownLineCount } from './listings/code-excerpt.ts';
 
 /** The length of a wire between two rows. A `fair` one has room for a message and its answer. */
 export const wireLengths = { shortest: 22, fair: 44, longest: 104 };
@@ -56,7 +55,7 @@ function sideBySide(boxes: readonly StageBox[], row: Box, gap: number): [string,
 
 function weightOf(box: StageBox): number {
   if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.pool ? 8 : 5;
-  if (box.kind === 'panel') return Math.max(box.listing ? 11 : 4, sum(box.parts.map(partWeight)));
+  if (box.kind === 'panel') return Math.max(4, sum(box.parts.map(partWeight)));
   return box.kind === 'crowd' || box.parts[0]?.is === 'parcels' ? 2 : 1;
 }
 
@@ -80,10 +79,9 @@ export function isInline({ tier, parts }: PanelBox, count: number, width: number
   return tier === 'resource' && width / count >= 300 && !parts.some((part) => 'shelf' in part || isStanding(part));
 }
 
-function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {
-  const isTall = parts.some((part) => partRoom(part).isTall) || (!listing && parts.some(isDisk));
+function panelHeight({ parts }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {
+  const isTall = parts.some((part) => partRoom(part).isTall) || parts.some(isDisk);
   const body = sizes === tight ? (isTall ? 44 : 34) : isTall ? 84 : 52;
-  const lines = shownLineCount(listing) * sizes.line;
   const label = parts.some(({ is }) => is === 'slots') ? 12 : 0;
-  return sizes.head + (hasOneRow ? sizes.padding - 4 : body + label) + (lines > 0 ? lines + 4 : 0);
+  return sizes.head + (hasOneRow ? sizes.padding - 4 : body + label);
 }

@@ -3,7 +3,7 @@ import type { Box } from '../../shapes/shape.ts';
 import { drawingOf } from './drawings.ts';
 import { phoneWidth } from './phone.ts';
 import { columnsOf, framesAcross, suitsAcross } from './plan-across.ts';
-import { codeGroups, codeWidth, planCode, type CodeOwner, reservedForCode } from './listings/plan-code.ts';
+import { codeGroupsApart, codeWidth, narrowListing, planCode, storyCodeHeight } from './listings/plan-code.ts';
 import { framesInTiers, grownRows, growthOf, rowHeights, tiersHeight, wireLengths } from './plan-rows.ts';
 import type { DrawingPainter, StagePlan, StoryDrawing } from './scene.ts';
 import { roomy, type Sizes, type StageSize, tight } from './sizes.ts';
@@ -29,16 +29,15 @@ export const captionRoom = 24;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
 export function planStage(
-  whole: Stage,
+  stage: Stage,
   size: StageSize,
-  { code = whole.steps.length > 0, chart = false, painter }: PlanOptions = {},
+  { code = stage.steps.length > 0, chart = false, painter }: PlanOptions = {},
 ): StagePlan {
-  const stage = code ? whole : withoutPanelCode(whole);
   const drawing = drawingOf(stage, painter);
   const { width, height } = size;
   const isPhone = width < phoneWidth;
   const isAcross = stage.steps.length > 0 || code ? hasColumns(stage, drawing, width) : stage.wires.length > 0;
-  const groups = code ? listedGroups(stage, isAcross) : [];
+  const groups = code ? codeGroupsApart(stage) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const wanted = stage.isRecorded ? 0 : Math.max(320, widest + 70);
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, wanted) : width;
@@ -46,15 +45,13 @@ export function planStage(
   const least = isAcross
     ? leastAcross(stage, isPhone)
     : tiersHeight(stage, tight, width, chart ? wireLengths.fair : wireLengths.shortest);
-  const reserved = Math.min(
-    reservedForCode(listedGroups(stage, isAcross), width),
-    height - least - (isAcross ? captionRoom : 4),
-  );
-  const codeHeight =
-    stage.isStory && code ? Math.max(reserved, listings.leastHeight ?? listings.height) : listings.height;
+  // A tall listing shows fewer lines, rather than squash the system. With no height to fit, it is as tall as it likes.
+  const spare = height > 0 ? height - least - captionRoom : Infinity;
+  const wantedHeight = stage.isStory && groups.length > 0 ? storyCodeHeight : listings.height;
+  const codeHeight = Math.max(listings.leastHeight, Math.min(wantedHeight, spare));
   const lower = Math.max(codeHeight, chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0);
   const gap = stage.isStory && (isAcross || !code) && !chart ? captionRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
-  const fits = widest <= listingWidth && least + gap + lower <= height;
+  const fits = Math.min(widest, narrowListing) <= listingWidth && least + gap + lower <= height;
   if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code, painter });
   if (chart && !fits) return planFlipped(stage, size, { code, painter });
 
@@ -105,25 +102,11 @@ function framesOf(
   return drawing?.framesInRows?.(room, sizes.head) ?? framesInTiers(stage, room, grownRows(stage, room, sizes));
 }
 
-/** A remedy that gives a store a check must not resize it, unless that check is drawn. */
-function withoutPanelCode(stage: Stage): Stage {
-  return { ...stage, boxes: stage.boxes.map((box) => (box.kind === 'panel' ? { ...box, listing: undefined } : box)) };
-}
-
 /** Dots need less room between columns than labels do. Three cards, or two with znodes, still need a row. */
 function fitsNarrowColumns(stage: Stage): boolean {
   const hasZnodes = stage.boxes.some((box) => box.kind === 'zookeeper' && !box.hidesRecipe);
   const cards = stage.boxes.filter(({ kind }) => kind === 'card');
   return stage.clock !== undefined && columnsOf(stage).length <= 3 && cards.length <= (hasZnodes ? 1 : 2);
-}
-
-/** In rows, a store has its code in its own box. */
-function listedGroups({ boxes, wires }: Stage, isAcross: boolean): CodeOwner[][] {
-  const [cards, stores] = [
-    boxes.filter(({ tier }) => tier === 'client'),
-    boxes.filter(({ tier }) => tier !== 'client'),
-  ];
-  return [...codeGroups(cards, wires), ...(isAcross ? codeGroups(stores) : [])];
 }
 
 /** The chart gets the row of the cards, with all the height that the other rows can spare. */

@@ -22,7 +22,6 @@ export interface StagePlan extends StageSize {
   /** The size of a travelling call. */
   dotRadius: number;
   listings: PlannedListing[];
-  /** Whether a store that stands in a row lists its code in its box. */
   showsCode: boolean;
   /** The room that is left free for the statechart. */
   chart?: Box;

@@ -20,7 +20,7 @@ export interface ChartRemark {
 export function remarkOf(stage: Stage, machine: StageMachine, now: Instant): ChartRemark | undefined {
   const { flaws, fixes = {}, changes = {} } = machineWords[machine.id] ?? {};
   const listings = stage.boxes.flatMap((box) =>
-    box.kind !== 'zookeeper' && box.listing && runs(machine, box.id)
+    box.kind !== 'zookeeper' && box.listing && !box.listing.title && runs(machine, box.id)
       ? { ...box.listing, isMain: stage.machines?.find((other) => runs(other, box.id)) === machine }
       : [],
   );
@@ -51,10 +51,10 @@ function runs({ actors }: StageMachine, box: string): boolean {
   return actors.some((actor) => actor.box === box);
 }
 
-/** @returns the line that a card is on. A crowd is on many. */
+/** @returns the line of code that a card is on. A crowd is on many. */
 export function currentCode({ boxes }: Stage, id: string, now: Instant): string | undefined {
   const box = boxes.find((other) => other.id === id);
-  const line = box?.kind === 'card' ? box.listing.lines[valueAt(box.line, now) ?? -1] : undefined;
+  const line = box?.kind === 'card' && !box.listing.title ? box.listing.lines[valueAt(box.line, now) ?? -1] : undefined;
   return line && excerptOf(line.text);
 }
 

@@ -1,6 +1,7 @@
 /** The code under the system. Each listing is drawn once, with the marks of those who run it at their lines. */
+import { sum } from '../../../../collections/sum.ts';
 import { type Box, textWidth } from '../../../shapes/shape.ts';
-import { blameNow, codeWidthOf, drawBlameNote, drawCode, drawHighlight } from './draw-listing.ts';
+import { blameNow, codeWidthOf, drawBlameNote, drawCode, drawHighlight, drawWords } from './draw-listing.ts';
 import { markOf } from '../pen.ts';
 import {
   type CodeOwner,
@@ -9,11 +10,12 @@ import {
   hasNoteRow,
   loosestLine,
   type PlannedListing,
-  rowCount,
+  rowsOf,
+  tightestLine,
   titleHeight,
 } from './plan-code.ts';
 import { clamp, drawMeter, drawTag, inset, type Scene, tagWidth, writeFitting } from '../scene.ts';
-import type { CardBox, CrowdBox, Status } from '../../stage.ts';
+import type { CardBox, CodeLine, CrowdBox, StageListing, Status } from '../../stage.ts';
 import { hasHappened, valueAt } from '../../track.ts';
 import { linesAround } from './code-excerpt.ts';
 
@@ -44,51 +46,60 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
   const blame = blamed?.listing.blame;
   const culprit = owners.length > 1 ? blamed?.name : undefined;
   const cards = owners.filter((box) => box.kind === 'card');
-  const room = drawSheet(scene, owners, open, frame);
-  const height = Math.min(loosestLine, room.height / rowCount(owners, frame.width));
+  const lines = rowsOf(owners, open, frame.width);
+  const noteRows = Number(hasNoteRow(owners, frame.width));
+  const room = { ...inset(frame, 4, 0), y: frame.y + titleHeight - 3, height: frame.height - titleHeight };
+  const most = Math.min(Math.floor(room.height / tightestLine + 0.01) - noteRows, open.listing.window ?? Infinity);
+  const [from, to] = linesAround(lines, lineInView(scene, open, blame), most);
+  drawSheet(scene, owners, open, frame, to - from < lines.length ? `lines ${from + 1}–${to} of ${lines.length}` : '');
+  const height = Math.min(
+    loosestLine,
+    room.height / (Math.min(most, sum(lines.map(({ length }) => length))) + noteRows),
+  );
   const spare = Math.floor((frame.width - codeWidth(owners, scene.plan.sizes.code) - 30) / markPitch);
   const start = frame.x + gutter + markPitch * clamp(spare, 0, Math.min(2, owners.length - 1));
   const right = room.x + room.width;
+  const drawRow = open.listing.title ? drawWords : drawCode;
   let { y } = room;
-  for (const [index, code] of linesAround(open.listing, lineInView(scene, open, blame?.line))) {
-    const box = { ...room, y, height };
+  for (let index = from; index < to; index++) {
+    const rows = cutTo(lines[index]!, most);
+    const box = { ...room, y, height: height * rows.length };
     const isBlamed = blame?.line === index;
     // The step that does the harm has one line to look at.
     if (isBlamed) drawHighlight(scene, box, 'harm', true);
     else if (!blame || !scene.step.isHarm) drawCurrent(scene, cards, index, box);
-    const row = { ...box, index, start, end: drawCode(scene, code, [start, y + height / 2], right + 2 - start, 'ink') };
-    const end = drawMarks(scene, cards, row);
+    const ends = rows.map((row, at) => drawRow(scene, row, [start, box.y + (at + 0.5) * height], right - start));
+    const marksEnd = drawMarks(scene, cards, { ...box, height, index, start, end: ends[0]! });
+    y += box.height;
+    const last = { ...box, y: y - height, height, index, start, end: rows.length > 1 ? ends.at(-1)! : marksEnd };
     const note = isBlamed ? blame.note : undefined;
-    const isBeside = note !== undefined && !hasNoteRow(owners, frame.width);
-    if (isBeside) drawBlameNote(scene, note, [end + 8, y + height / 2], right - end - 6, '←', culprit);
-    else if (open.kind === 'crowd') drawHeadcount(scene, open, row);
-    else if (open.kind === 'card') drawValues(scene, open, cards, { ...row, end });
-    y += height;
-    if (note === undefined || isBeside) continue;
-    const x = start + codeWidthOf(scene, /^ */.exec(code.text)![0]);
+    if (note && noteRows === 0)
+      drawBlameNote(scene, note, [last.end + 8, y - height / 2], right - last.end - 6, '←', culprit);
+    else if (open.kind === 'crowd') drawHeadcount(scene, open, last);
+    else if (open.kind === 'card') drawValues(scene, open, cards, last);
+    if (!note || noteRows === 0) continue;
+    const x = start + codeWidthOf(scene, /^ */.exec(rows[0]!.text)![0]);
     drawBlameNote(scene, note, [x, y + height / 2], right - x, '↑', culprit);
     y += height;
   }
 }
 
-/** Draws what surrounds the lines. @returns the room for them. */
-function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, frame: Box): Box {
+/** One line of a reader's own code can be longer than the whole sheet. */
+function cutTo(rows: readonly CodeLine[], most: number): readonly CodeLine[] {
+  return rows.length > most ? [...rows.slice(0, most - 1), { text: '    …' }] : rows;
+}
+
+/** Draws what surrounds the lines. @param range says which lines are shown, unless all are. */
+function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, frame: Box, range: string): void {
   scene.pen.rect('listing', inset(frame, 0.5), 10);
-  const bottom = frame.y + frame.height - 2;
-  const spare = bottom - frame.y - rowCount(owners, frame.width) * 17;
-  const top = frame.y + (spare < titleHeight ? 2 : titleHeight + Math.min(10, spare / 12));
   const same = owners.filter(({ listing }) =>
     listing.lines.every(({ text }, i) => text === open.listing.lines[i]!.text),
   );
   const { title = 'Code' } = open.listing;
-  const titles = [`${title}: ${same.map(({ name }) => name).join(', ')}`, title];
-  if (spare >= titleHeight)
-    writeFitting(scene, titles, [frame.x + 10, (frame.y + top) / 2 + 5], {
-      look: 'strong',
-      size: 13,
-      width: frame.width - 20,
-    });
-  return { ...inset(frame, 4, 0), y: top, height: bottom - top - (spare < titleHeight ? 0 : 3) };
+  const titles = [`${title}: ${same.map(({ name }) => name).join(', ')}`, `${title}: ${open.name}`, title];
+  const { x, y, width } = inset(frame, 10, 16);
+  const taken = writeFitting(scene, [range], [x + width, y, 'end'], { look: '', size: 13, width });
+  writeFitting(scene, titles, [x, y], { look: 'strong', size: 13, width: width - taken - 8 });
 }
 
 /** The line that the step is about, if that isn't the box's current line. */
@@ -97,20 +108,47 @@ function toldLine(scene: Scene, { id }: CodeOwner): number | undefined {
   return step.focus === id && step.messages.length > 0 ? step.line : undefined;
 }
 
-/** The line at fault at the harm and at the end, and otherwise the one that the step is about or that ran last. */
-function lineInView(scene: Scene, box: CodeOwner, blamed: number | undefined): number {
-  const { step, stage, now } = scene;
+/** The line at fault when it is blamed, at the harm and at the end, and otherwise the one that the step is about or that ran last. */
+function lineInView(scene: Scene, box: CodeOwner, blame: StageListing['blame']): number {
+  const { step, stage, now, since } = scene;
+  const blamed = blame?.line;
+  if (box.kind === 'crowd')
+    return (
+      blamed ??
+      centreOf(
+        box.places[0]!.map(([, , { line }]) => line),
+        box,
+      )
+    );
   if (box.kind !== 'card') return blamed ?? 0;
-  if (blamed !== undefined && (step.isHarm || step === stage.steps.at(-1))) return blamed;
+  if (isStream(scene, box))
+    return (
+      blamed ??
+      centreOf(
+        box.line.map(([, , line]) => line),
+        box,
+      )
+    );
+  if (blame && (!hasHappened(blame.from, since) || step.isHarm || step === stage.steps.at(-1))) return blame.line;
   const last = box.line.findLast(([atMs, seq, index]) => index >= 0 && hasHappened({ atMs, seq }, now));
   return toldLine(scene, box) ?? last?.[2] ?? 0;
+}
+
+/** Code that many run at once is shown around the middle of the lines that they stop at. */
+function centreOf(visited: readonly number[], { listing }: CodeOwner): number {
+  const inside = [...new Set(visited)].filter((line) => line in listing.lines);
+  return inside.length > 0 ? Math.round((Math.min(...inside) + Math.max(...inside)) / 2) : 0;
+}
+
+/** In a stream of calls, a mark at the current line would only flicker. */
+function isStream({ stage }: Scene, { line }: CardBox): boolean {
+  return stage.clock !== undefined && line.length > 60;
 }
 
 /** The line with a card's mark and its highlight. */
 function markedLine(scene: Scene, card: CardBox): number | undefined {
   const { now, step, stage } = scene;
-  // In a stream of calls, it would only flicker.
-  if (stage.clock && card.line.length > 60) return undefined;
+  if (isStream(scene, card)) return undefined;
   // In a story, which doesn't rest at every step, the mark would jump back and forth.
   const isTold = now.atMs === scene.labelled?.atMs || (scene.rests && now.atMs === step.atMs && !stage.isStory);
   return (isTold ? toldLine(scene, card) : undefined) ?? valueAt(card.line, now);

@@ -2,7 +2,7 @@ import type { Tone } from '../../../timeline/timeline.ts';
 import type { Box } from '../../../shapes/shape.ts';
 import { type Point, rect } from '../../../shapes/canvas.ts';
 import { codeAdvance } from './plan-code.ts';
-import { baseline, drawTag, fitting, type Scene, writeStretched } from '../scene.ts';
+import { baseline, drawTag, fitting, type Scene, writeFitting, writeStretched } from '../scene.ts';
 import type { CodeLine, StageListing } from '../../stage.ts';
 import { hasHappened } from '../../track.ts';
 
@@ -15,26 +15,28 @@ export function codeWidthOf({ plan }: Scene, text: string): number {
   return text.length * plan.sizes.code * codeAdvance;
 }
 
-/** A line that lacks room is condensed down to this, which fits a lesson's longest on a phone. A reader's own can be longer. */
-const narrowestAdvance = 0.44;
-
-/** Writes a line of code, centred on `y`, with its changed part marked. @returns where it ends. */
-export function drawCode(scene: Scene, { text, changed }: CodeLine, [x, y]: Point, room: number, look: string): number {
+/** Writes a row of code, centred on `y`, with its changed part marked. @returns where it ends. */
+export function drawCode(scene: Scene, { text, changed }: CodeLine, [x, y]: Point): number {
   const size = scene.plan.sizes.code;
-  const letters = Math.floor(room / (size * narrowestAdvance));
-  const shown = text.length > letters ? `${text.slice(0, Math.max(0, letters - 1))}…` : text;
-  const letter = Math.max(size * narrowestAdvance, Math.min(size * codeAdvance, room / Math.max(1, shown.length)));
-  if (changed && changed[0] < shown.length) {
-    const [from, to] = [Math.max(changed[0], shown.search(/\S/)), Math.min(changed[1], shown.length)];
+  const letter = size * codeAdvance;
+  if (changed) {
+    const [from, to] = [Math.max(changed[0], text.search(/\S/)), changed[1]];
     const height = Math.min(size + 5, scene.plan.sizes.line);
     // An outline would run through the brackets beside it.
     const mark = { x: x + from * letter, y: y - height / 2, width: (to - from) * letter, height };
     rect(scene, 'under holds', mark, 2);
     rect(scene, 'fill holds', { ...mark, y: mark.y + height - 1.5, height: 1.5 });
   }
-  const lettering = { look: `mono ${changed ? 'ink' : look}`, size, width: shown.length * letter };
-  writeStretched(scene, shown, [x, baseline(y, size)], lettering);
-  return x + shown.length * letter;
+  writeStretched(scene, text, [x, baseline(y, size)], { look: 'mono ink', size, width: text.length * letter });
+  return x + text.length * letter;
+}
+
+/** Writes a row that isn't code, such as a scenario's clause, in the picture's own face. @returns where it ends. */
+export function drawWords(scene: Scene, { text }: CodeLine, [x, y]: Point, room: number): number {
+  const size = scene.plan.sizes.code;
+  const indent = text.search(/\S|$/) * 4;
+  const lettering = { look: 'ink', size, width: room - indent };
+  return x + indent + writeFitting(scene, [text.trim()], [x + indent, baseline(y, size)], lettering);
 }
 
 /** Highlights a line. The line at fault is outlined as well, so that colour isn't the only cue. */

@@ -32,7 +32,7 @@ export function labelOf(cast: StageCast, transfer: Transfer): Label {
   return semaphoreLabel(cast, transfer) ?? plainLabel(cast, transfer);
 }
 
-/** A crowd's card has only `acquire()` and `release()`, so its messages are named in those terms. */
+/** A crowd only acquires and releases, so its messages are named in those terms. */
 function semaphoreLabel(cast: StageCast, transfer: Transfer): Label | undefined {
   const { from, to, body } = transfer;
   if (body.type === 'notification' && isInSemaphoreCrowd(cast, to))
