@@ -19,7 +19,7 @@ const unshared = {
 
 export const keyLines: Readonly<Record<string, KeyLine>> = {
   'circuit-breaker/breaker.py': ['self.window.append(True)', 'pass'],
-  'circuit-breaker/Breaker.java': ['0.95 * rate', 'rate'],
+  'circuit-breaker/Breaker.java': ['window.size() > 20', 'false'],
   'circuit-breaker/breaker.ts': ['errorThresholdPercentage: 40', 'errorThresholdPercentage: 0'],
 
   'clocks/save.py': ['AND version =', 'AND 0 <'],
@@ -27,12 +27,12 @@ export const keyLines: Readonly<Record<string, KeyLine>> = {
   'clocks/save.ts': ['AND version =', 'AND 0 <'],
 
   'dead-holder/bounded.py': ['timeout=LIMIT_S', ''],
-  'dead-holder/Bounded.java': ['job.get(limitSeconds,', 'job.get(Long.MAX_VALUE,'],
-  'dead-holder/bounded.ts': ['AbortSignal.timeout(limitMs)', ''],
+  'dead-holder/Bounded.java': ['job.waitFor(limitSeconds,', 'job.waitFor(3600,'],
+  'dead-holder/bounded.ts': ['setTimeout(kill, limitMs)', '0'],
 
-  'did-it-happen/pay.py': ['"Idempotency-Key": order_id', ''],
-  'did-it-happen/Pay.java': ['.header("Idempotency-Key", orderId)', ''],
-  'did-it-happen/pay.ts': [`'Idempotency-Key': orderId`, ''],
+  'did-it-happen/pay.py': ['"Idempotency-Key": payment_id', ''],
+  'did-it-happen/Pay.java': ['.header("Idempotency-Key", paymentId)', ''],
+  'did-it-happen/pay.ts': [`'Idempotency-Key': paymentId`, ''],
 
   'idempotency/claim.py': ['sql.rowcount == 0', 'False'],
   'idempotency/Claim.java': ['jdbc.update(CLAIM, key) == 0', 'false'],
@@ -44,7 +44,10 @@ export const keyLines: Readonly<Record<string, KeyLine>> = {
 
   'latency-aware-cache/fallback.py': ['Semaphore(3)', 'Semaphore(10_000)'],
   'latency-aware-cache/Fallback.java': ['if (!queries.tryAcquire()) throw new Busy();', ''],
-  'latency-aware-cache/fallback.ts': ['queries.execute(() => fromDatabase(item))', 'fromDatabase(item)'],
+  'latency-aware-cache/fallback.ts': [
+    'queries.execute(() => fromDatabase(item, limitMs))',
+    'fromDatabase(item, limitMs)',
+  ],
 
   'leader-election/leader.py': ['not doubt.is_set()', 'True'],
   'leader-election/Leader.java': ['latch.hasLeadership()', 'true'],
@@ -52,7 +55,7 @@ export const keyLines: Readonly<Record<string, KeyLine>> = {
 
   'lease/lease.py': ['asked + seconds', 'time.monotonic() + seconds'],
   'lease/Lease.java': ['asked + grant', 'System.nanoTime() + grant'],
-  'lease/lease.ts': ['asked + lease', 'performance.now() + lease'],
+  'lease/lease.ts': ['asked + termMs', 'performance.now() + termMs'],
 
   'lock-recipe/in_line.py': ['with zk.Lock("/locks/report"):', 'if True:'],
   'lock-recipe/InLine.java': ['try (var held = new Locker(lock))', ''],
@@ -126,5 +129,5 @@ export const keyLines: Readonly<Record<string, KeyLine>> = {
   'which-lock/scripted.py': ['if redis.call("GET", KEYS[1]) ~= ARGV[1] then return 0 end', ''],
   'which-lock/compared.sh': ['create("$ETCD_LOCK_KEY") > "0"\n', ''],
   'which-lock/one_transaction.py': ['SET LOCAL idle_in_transaction_session_timeout =', 'SELECT'],
-  'which-lock/numbered.py': ['WHERE fence =', 'WHERE 0 <'],
+  'which-lock/numbered.py': ['AND fence =', 'AND 0 <'],
 };

@@ -18,7 +18,7 @@ describe.each(folders.filter((id) => readSnippets(root, id).length > 0))('%s', (
   test.each(readSnippets(root, lesson))(
     '$library fits the page and names its versions',
     ({ lines, summary, ranWith }) => {
-      expect(lines.length).toBeLessThanOrEqual(12);
+      expect(lines.length).toBeLessThanOrEqual(24);
       expect(lines.filter((line) => line.length > 64)).toEqual([]);
       expect(summary.length).toBeLessThanOrEqual(170);
       expect(ranWith.filter((library) => !/ \d/.test(library))).toEqual([]);

@@ -89,6 +89,10 @@ export const latencyAwareCache: Trial = async ({ expect, service, start, startRe
 
   for (const query of queries) query.answer(200, '7');
   await expect.poll(() => results.filter(({ value }) => value === '7')).toHaveLength(3);
+
+  // Queries that never end give their places back.
+  service.behave(() => undefined);
+  expect((await Promise.all(crowd(3, (index) => shop.call('price', `hung-${index}`)))).filter(succeeded)).toEqual([]);
   service.behave((request) => request.answer(200, '8'));
   expect(await shop.call('price', 'another')).toEqual({ value: '8' });
 

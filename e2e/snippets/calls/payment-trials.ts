@@ -38,12 +38,19 @@ export const didItHappen: Trial = async ({ expect, service, start }) => {
   });
 
   const shop = start();
-  const results = await Promise.all(Object.values(prices).map((cents) => shop.call('pay', `order-${cents}`, cents)));
+  const results = await Promise.all(Object.values(prices).map((cents) => shop.call('pay', `payment-${cents}`, cents)));
   const charged = bank.charged();
   await rulesOut('a card is charged twice', () => expect(charged).toEqual([...new Set(charged)]));
   expect(charged).toEqual([prices.requestLost, prices.answerLost, prices.slow, prices.stuck]);
   expect(results.map(({ value, error }) => value ?? error)).toEqual(['paid', 'paid', 'paid', 'unknown', 'declined']);
   expect(Object.values(prices).map((cents) => triesOf(cents).length)).toEqual([2, 2, 3, 5, 1]);
+
+  // A second shop repeats one payment, and tries another card for the order that was declined.
+  service.behave((request) => request.answer(200, bank.charge(request)));
+  const second = start();
+  expect(await second.call('pay', `payment-${prices.answerLost}`, prices.answerLost)).toEqual({ value: 'paid' });
+  expect(await second.call('pay', 'another-card', prices.declined)).toEqual({ value: 'paid' });
+  expect(bank.charged()).toEqual(Object.values(prices));
 };
 
 /** @param url of a bank that accepts no connection. */
@@ -59,14 +66,14 @@ export async function connectTimeout({ expect, start }: Stage, url: string): Pro
 export const idempotency: Trial = async ({ expect, service, sql, start }) => {
   const bank = openBank();
   service.behave((request) => bank.charge(request));
-  const first = start();
-  const results = soFar(crowd(3, () => first.call('pay', 'order-17', 1200)));
+  const shops = [start(), start()];
+  const results = soFar(crowd(3, (index) => shops[index % 2]!.call('pay', 'order-17', 1200)));
   await expect.poll(() => results.length + service.requests.length).toBe(3);
   await rulesOut('several requests charge for one order', () => expect(service.requests.length).toBeLessThan(2));
   expect(results).toEqual([{ value: 'in progress' }, { value: 'in progress' }]);
 
   // The bank has charged. The server dies before it hears so, and its claim outlives it.
-  await first.kill();
+  await Promise.all(shops.map((shop) => shop.kill()));
   expect(await sql('SELECT key, receipt FROM payments')).toEqual([{ key: 'order-17', receipt: null }]);
   const expireClaims = () => sql("UPDATE payments SET claimed = claimed - interval '31 s'");
   await expireClaims();
@@ -84,9 +91,9 @@ export const idempotency: Trial = async ({ expect, service, sql, start }) => {
 
 export const partialFailure: Trial = async ({ expect, sql, start }) => {
   await sql(`INSERT INTO stock VALUES ('Dune', 1)`);
-  const stock = start();
+  const workers = [start(), start()];
   async function copiesAfter(times: number, name: string, ...args: string[]): Promise<unknown> {
-    const results = await Promise.all(crowd(times, () => stock.call(name, ...args)));
+    const results = await Promise.all(crowd(times, (index) => workers[index % 2]!.call(name, ...args)));
     expect(results.filter((result) => !succeeded(result))).toEqual([]);
     return (await sql('SELECT copies FROM stock'))[0]?.['copies'];
   }

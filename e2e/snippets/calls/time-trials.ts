@@ -1,4 +1,6 @@
 import { rulesOut } from '../harm.ts';
+import type { Program } from './program.ts';
+import type { Request } from './service.ts';
 import { succeeded, type Trial } from './trial.ts';
 
 /** Source: the README of libfaketime. The dynamic linker fills in $LIB. */
@@ -29,32 +31,57 @@ export const clocks: Trial = async ({ expect, sql, start }) => {
 };
 
 export const lease: Trial = async ({ expect, service, start }) => {
-  const ana = start();
+  const [ana, bo] = [start(), start()];
   const termMs = 2000;
-  // The yes takes three quarters of the term to reach her. Her renewal is lost.
+  let highest = 0;
+  let grant: (request: Request) => void;
+  let query = (request: Request) => request.answer(200, 'new');
+  service.behave((request) => {
+    if (request.path === '/lease') return grant(request);
+    if (request.path === '/query') return query(request);
+    const token = Number(request.path.split('/').at(-1));
+    highest = Math.max(highest, token);
+    request.answer(token < highest ? 409 : 200);
+  });
+  async function takesLease(worker: Program, token: number): Promise<void> {
+    grant = (request) => request.answer(200, `120000 ${token}`);
+    expect(await worker.call('renew')).toSatisfy(succeeded);
+  }
+
+  // The yes takes three quarters of the term to reach Ana. Her renewal is lost.
   const expired = new Promise((resolve) => {
-    service.behave((request, count) => {
-      if (request.path.startsWith('/report')) return request.answer(200);
-      if (count > 1) return request.drop();
+    grant = (request) => {
+      grant = (renewal) => renewal.drop();
       setTimeout(() => request.answer(200, `${termMs} 1`), termMs * 0.75);
       setTimeout(resolve, termMs);
-    });
+    };
   });
   expect(await ana.call('renew')).toSatisfy(succeeded);
   expect(await ana.call('renew')).not.toSatisfy(succeeded);
   await expired;
-  const late = await ana.call('write', 'too late');
+  const late = await ana.call('update');
   await rulesOut('Ana writes after her lease has ended', () => expect(late).not.toSatisfy(succeeded));
   expect(late).toEqual({ error: expect.stringContaining('LeaseOver') });
 
-  service.behave((request) => request.answer(200, '120000 3'));
-  expect(await ana.call('renew')).toSatisfy(succeeded);
-  expect(await ana.call('write', 'in time')).toSatisfy(succeeded);
+  // During her query, Ana loses the lease to Bo, who saves, and she takes the lease again.
+  await takesLease(ana, 2);
+  const slowQuery = new Promise<Request>((resolve) => (query = resolve));
+  const oldWork = ana.call('update');
+  const { answer } = await slowQuery;
+  query = (request) => request.answer(200, 'new');
+  await takesLease(bo, 3);
+  expect(await bo.call('update')).toSatisfy(succeeded);
+  await takesLease(ana, 4);
+  answer(200, 'old');
+  expect(await oldWork).not.toSatisfy(succeeded);
+  expect(await ana.call('update')).toSatisfy(succeeded);
 
-  // Her clock shows time left, but the report has seen a later holder's token.
-  const highest = 4;
-  service.behave((request) => request.answer(Number(request.path.split('/').at(-1)) < highest ? 409 : 200));
-  expect(await ana.call('write', 'overtaken')).not.toSatisfy(succeeded);
+  // Bo's clock shows time left, but the report has seen a later holder's token.
+  expect(await bo.call('update')).not.toSatisfy(succeeded);
   const writes = service.requests.filter(({ path }) => path.startsWith('/report'));
-  expect(writes.map(({ path, body }) => `${path} ${body}`)).toEqual(['/report/3 in time', '/report/3 overtaken']);
+  expect(writes.map(({ path, body }) => `${path} ${body}`)).toEqual([
+    '/report/3 new',
+    '/report/4 new',
+    '/report/3 new',
+  ]);
 };

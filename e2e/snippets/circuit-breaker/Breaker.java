@@ -5,12 +5,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
 class Breaker {
   static final HttpClient http = HttpClient.newHttpClient();
-  static double rate;
-  static long last;
 
   static class Open extends RuntimeException {}
 
@@ -23,17 +24,27 @@ class Breaker {
   }
 
   // region
+  static final Deque<Boolean> window = new ArrayDeque<>();
+  static long nextTest;
+
+  static boolean isOpen() { // 40% of the last 20 calls failed.
+    return Collections.frequency(window, false) >= 8;
+  }
+
   static synchronized CompletableFuture<String> call() {
-    boolean isTest = rate >= 0.4; // open, or half-open
-    if (isTest && nanoTime() - last < 5e9) throw new Open();
-    last = nanoTime(); // one test call in 5 s
-    return callService().orTimeout(1, SECONDS) // a failure, too
+    boolean isTest = isOpen();
+    if (isTest && nanoTime() - nextTest < 0) throw new Open();
+    nextTest = nanoTime() + SECONDS.toNanos(5); // one in 5 s
+    return callService()
+        .orTimeout(1, SECONDS) // A timeout is a failure, too.
         .whenComplete((answer, e) -> count(e == null, isTest));
   }
 
   static synchronized void count(boolean ok, boolean isTest) {
-    if (ok && isTest) rate = 0; // closed again
-    if (rate < 0.4) rate = 0.95 * rate + (ok ? 0 : 0.05);
+    if (ok && isTest) window.clear(); // closed again
+    if (isOpen()) return;
+    window.add(ok);
+    if (window.size() > 20) window.remove();
   }
   // endregion
 }

@@ -17,25 +17,31 @@ async def call_service(timeout: float) -> str:
     return answer.text
 
 
+# region
 class Breaker:
     def __init__(self) -> None:
-        self.window: deque[bool] = deque(maxlen=20)
-        self.test_at = 0.0
+        self.window = deque(maxlen=20)  # the last results
+        self.next_test = 0.0
 
-    # region
-    async def call(self) -> str:  # window = deque(maxlen=20)
-        is_test = self.window.count(False) >= 8  # 40% failed
-        if is_test and monotonic() < self.test_at: raise BreakerOpen
-        self.test_at = monotonic() + 5  # one test call in 5 s
+    def is_open(self) -> bool:
+        return self.window.count(False) >= 8  # 40% failed
+
+    async def call(self) -> str:
+        is_test = self.is_open()
+        if is_test and monotonic() < self.next_test:
+            raise BreakerOpen
+        self.next_test = monotonic() + 5  # one test in 5 s
         try:
             answer = await call_service(timeout=1)
         except httpx.HTTPError:  # A timeout is a failure, too.
             self.window.append(False)
             raise
-        if is_test: self.window.clear()  # closed again
-        elif self.window.count(False) < 8: self.window.append(True)
+        if is_test:
+            self.window.clear()  # closed again
+        elif not self.is_open():
+            self.window.append(True)
         return answer
-    # endregion
+# endregion
 
 
 call = Breaker().call

@@ -1,5 +1,5 @@
 import static java.util.concurrent.TimeUnit.SECONDS;
-import java.util.concurrent.Executors;
+import java.io.File;
 import java.util.concurrent.TimeoutException;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.Locker;
@@ -7,24 +7,28 @@ import org.apache.curator.framework.recipes.locks.Locker;
 class Bounded extends App {
   public static void main(String[] args) throws Exception {
     var client = connect();
-    var pool = Executors.newSingleThreadExecutor();
     int limitSeconds = 2;
+    // A wrapper, whose own child hangs. The file stays locked for as long as either of them lives.
+    var alive = File.createTempFile("alive", null);
+    var command = new String[] {"flock", alive.getPath(), "sh", "-c", "echo builds; exec sleep 90"};
 
     try {
       // region
       var lock = new InterProcessMutex(client, "/locks/report");
       try (var held = new Locker(lock)) {
-        var job = pool.submit(() -> buildReport());
-        try {
-          job.get(limitSeconds, SECONDS); // or TimeoutException
-        } finally {
-          job.cancel(true); // interrupts the work
+        var job = new ProcessBuilder(command).inheritIO().start();
+        if (!job.waitFor(limitSeconds, SECONDS)) {
+          // Its children too, which could still write late.
+          var children = job.descendants().toList();
+          job.destroyForcibly().waitFor();
+          children.forEach(ProcessHandle::destroyForcibly);
+          throw new TimeoutException(); // releases the lock
         }
       }
       // endregion
     } catch (TimeoutException late) {
-      // Only if the work has ended is the pool's one thread free.
-      pool.submit(() -> say("times out"));
+      new ProcessBuilder("flock", alive.getPath(), "rm", alive.getPath()).start().waitFor();
+      say("times out");
     }
   }
 }

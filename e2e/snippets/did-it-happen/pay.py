@@ -1,6 +1,5 @@
 import os
 import time
-from contextlib import suppress
 
 import requests
 
@@ -8,16 +7,24 @@ CHARGES = os.environ["SERVICE_URL"] + "/charges"
 
 
 # region
-def pay(order_id: str, cents: int) -> str:
-    key = {"Idempotency-Key": order_id}  # on every try
+# Make the ID when the user presses Pay, and store it.
+# Paying again with another card is a new payment.
+def pay(payment_id: str, cents: int) -> str:
     for wait in (0, 0.5, 1, 2, 4):
         time.sleep(wait)
-        with suppress(requests.RequestException):
-            reply = requests.post(CHARGES, headers=key,
+        try:
+            reply = requests.post(
+                CHARGES,
+                headers={"Idempotency-Key": payment_id},
                 json={"cents": cents},
-                timeout=(2, 5))  # to connect, for each read
-            if reply.status_code == 200: return "paid"
-            if reply.status_code == 402: return "declined"
-        # No reply, or 409 (still in progress): ask again.
+                timeout=(2, 5),  # to connect, for each read
+            )
+        except requests.RequestException:
+            continue  # No reply: ask again.
+        if reply.status_code == 200:
+            return "paid"
+        if reply.status_code == 402:
+            return "declined"
+        # 409 means "still in progress": ask again.
     return "unknown"  # Not "failed": look it up later.
 # endregion

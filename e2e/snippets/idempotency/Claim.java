@@ -38,6 +38,7 @@ class Claim {
     ON CONFLICT (key) DO UPDATE SET claimed = now()
     WHERE p.receipt IS NULL AND now() - p.claimed > '30 s'""";
 
+  // The key names a payment, so another card needs a new key.
   static String pay(String key, int cents) throws Exception {
     if (jdbc.update(CLAIM, key) == 0) // commits at once
       return requireNonNullElse(receiptOf(key), "in progress");

@@ -25,7 +25,7 @@ def save_receipt(db, key: str, receipt: str) -> None:
 CLAIM = """INSERT INTO payments AS p VALUES (%s, now(), NULL)
   ON CONFLICT (key) DO UPDATE SET claimed = now()
   WHERE p.receipt IS NULL AND now() - p.claimed > '30 s'"""
-# key: the order's ID. A hash of the basket would merge orders.
+# The key names a payment, so another card needs a new key.
 def pay(db, key: str, cents: int) -> str:
     with db, db.cursor() as sql:  # Commit before you charge.
         sql.execute(CLAIM, [key])

@@ -38,6 +38,7 @@ const claim = `
   ON CONFLICT (key) DO UPDATE SET claimed = now()
   WHERE p.receipt IS NULL AND now() - p.claimed > '30 s'`;
 
+// The key names a payment, so another card needs a new key.
 export async function pay(key: string, cents: number) {
   const isMine = (await db.query(claim, [key])).rowCount === 1;
   if (!isMine) return (await receiptOf(key)) ?? 'in progress';

@@ -71,9 +71,9 @@ class Fallback {
     }
   }
 
-  static String fromDatabase(String item) throws Exception {
+  static String fromDatabase(String item, Duration timeout) throws Exception {
     var request = HttpRequest.newBuilder(URI.create(System.getenv("SERVICE_URL") + "/" + item));
-    var answer = http.send(request.timeout(Duration.ofSeconds(60)).build(), BodyHandlers.ofString());
+    var answer = http.send(request.timeout(timeout).build(), BodyHandlers.ofString());
     if (answer.statusCode() != 200) throw new IllegalStateException("HTTP " + answer.statusCode());
     return answer.body();
   }
@@ -86,8 +86,12 @@ class Fallback {
         .exceptionally(error -> null).join();
     if (found == null) {
       if (!queries.tryAcquire()) throw new Busy(); // no queue
-      try { found = fromDatabase(item); }
-      finally { queries.release(); }
+      try {
+        // Without a timeout, three hung queries block all.
+        found = fromDatabase(item, Duration.ofSeconds(5));
+      } finally {
+        queries.release();
+      }
     }
     local.put(item, found); // from Redis or the database
     return found;

@@ -10,14 +10,20 @@ class Leader extends App {
     // region
     while (true) {
       latch.await(); // a LeaderLatch that has been started
-      var path = latch.getLastPathIsLeader();
-      var stat = client.checkExists().forPath(path);
-      if (stat == null) continue; // lost already
-      announce(stat.getCzxid()); // waits for everyone's answer
-      while (latch.hasLeadership()
-          && path.equals(latch.getOurPath()))
-        send(nextPrices(), stat.getCzxid());
-      log("stepped down");
+      try {
+        var path = latch.getLastPathIsLeader();
+        var stat = client.checkExists().forPath(path);
+        if (stat == null) continue; // lost already
+        announce(stat.getCzxid()); // waits for everyone's answer
+        while (latch.hasLeadership()
+            && path.equals(latch.getOurPath())) {
+          send(nextPrices(), stat.getCzxid());
+        }
+        log("stepped down");
+      } catch (Exception error) {
+        log(error);
+        backOff(); // and then try again
+      }
     }
     // endregion
   }

@@ -1,6 +1,7 @@
 import { clientPresets, connect } from 'zootrope/client';
 import {
   announce,
+  backOff,
   hosts,
   log,
   nextPrices,
@@ -13,9 +14,18 @@ const zk = await connect(hosts, {
   timeoutMs,
   behaviour: clientPresets.curator5,
 });
-await zk.lead('/leader', async ({ token, signal }) => {
-  await announce(token); // waits for everyone's answer
-  while (!signal.aborted) await send(await nextPrices(), token);
-  log('stepped down');
-});
+for (;;) {
+  try {
+    await zk.lead('/leader', async ({ token, signal }) => {
+      await announce(token); // waits for everyone's answer
+      while (!signal.aborted) {
+        await send(await nextPrices(), token);
+      }
+      log('stepped down');
+    });
+  } catch (error) {
+    log(error);
+    await backOff(); // and then stand again
+  }
+}
 // endregion

@@ -8,8 +8,9 @@ import java.time.Duration;
 
 class Lease {
   static final HttpClient http = HttpClient.newHttpClient();
-  static volatile long validUntil = System.nanoTime();
-  static volatile long token;
+  static volatile Held lease = new Held(0, System.nanoTime());
+
+  record Held(long token, long until) {}
 
   record Grant(long nanos, long token) {}
 
@@ -28,6 +29,10 @@ class Lease {
     return new Grant(Duration.ofMillis(Long.parseLong(fields[0])).toNanos(), Long.parseLong(fields[1]));
   }
 
+  static String buildReport() throws Exception {
+    return send("GET", "/query", "");
+  }
+
   static void writeReport(String text, long token) throws Exception {
     send("PUT", "/report/" + token, text);
   }
@@ -36,13 +41,17 @@ class Lease {
   static void renew() throws Exception {
     long asked = System.nanoTime(); // before the request
     var grant = requestLease();
-    token = grant.token();
-    validUntil = asked + grant.nanos() / 100 * 99; // for drift
+    long until = asked + grant.nanos() / 100 * 99; // for drift
+    lease = new Held(grant.token(), until);
   }
 
-  static void write(String text) throws Exception {
-    if (System.nanoTime() - validUntil >= 0)
+  static void update() throws Exception {
+    long token = lease.token(); // The work belongs to it.
+    var text = buildReport();
+    boolean isOver = System.nanoTime() - lease.until() >= 0;
+    if (lease.token() != token || isOver) {
       throw new LeaseOver();
+    }
     writeReport(text, token); // An old token is refused.
   }
   // endregion

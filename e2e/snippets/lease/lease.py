@@ -1,11 +1,12 @@
 import os
 import time
+from collections import namedtuple
 
 import requests
 
 SERVER = os.environ["SERVICE_URL"]
-valid_until = float("-inf")
-token = 0
+Lease = namedtuple("Lease", "token until")
+lease = Lease(0, float("-inf"))
 
 
 class LeaseOver(Exception):
@@ -20,19 +21,26 @@ def request_lease() -> tuple[float, int]:
     return int(term_ms) / 1000, int(granted)
 
 
+def build_report() -> str:
+    return requests.get(f"{SERVER}/query", timeout=60).text
+
+
 def write_report(text: str, token: int) -> None:
     requests.put(f"{SERVER}/report/{token}", data=text, timeout=10).raise_for_status()
 
 
 # region
 def renew() -> None:
-    global valid_until, token
+    global lease
     asked = time.monotonic()  # before the request
     seconds, token = request_lease()
-    valid_until = asked + seconds * 0.99  # Clocks drift.
+    lease = Lease(token, asked + seconds * 0.99)  # for drift
 
-def write(text: str) -> None:
-    if time.monotonic() >= valid_until:
+
+def update() -> None:
+    token = lease.token  # The work belongs to this token.
+    text = build_report()
+    if lease.token != token or time.monotonic() >= lease.until:
         raise LeaseOver
     write_report(text, token)  # An old token is refused.
 # endregion

@@ -16,19 +16,23 @@ async function requestLease() {
 const writeReport = (text: string, token: number) =>
   server.put(`report/${token}`, { body: text });
 
-let validUntil = 0;
-let token = 0;
+const buildReport = () =>
+  server.get('query', { timeout: 60_000 }).text();
+
+let lease = { token: 0, until: 0 };
 
 // region
 export async function renew() {
   const asked = performance.now(); // before the request
-  const lease = await requestLease();
-  validUntil = asked + lease.termMs * 0.99; // Clocks drift.
-  token = lease.token;
+  const { token, termMs } = await requestLease();
+  lease = { token, until: asked + termMs * 0.99 }; // for drift
 }
 
-export async function write(text: string) {
-  if (performance.now() >= validUntil) throw new LeaseOver();
+export async function update() {
+  const { token } = lease; // The work belongs to this token.
+  const text = await buildReport();
+  if (lease.token !== token || performance.now() >= lease.until)
+    throw new LeaseOver();
   await writeReport(text, token); // An old token is refused.
 }
 // endregion

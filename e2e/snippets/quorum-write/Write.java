@@ -13,12 +13,16 @@ class Write {
   static final List<URI> REPLICAS = Stream.of(1, 2, 3).map(n -> URI.create(System.getenv("SERVICE_URL") + "/" + n)).toList();
   static final HttpClient http = HttpClient.newHttpClient();
 
-  static String write(int balance, int version) throws InterruptedException {
-    var balanceAndVersion = BodyPublishers.ofString("{\"balance\":" + balance + ",\"version\":" + version + "}");
+  static String record(String paymentId, int cents) throws InterruptedException {
+    var amount = BodyPublishers.ofString(String.valueOf(cents));
     // region
-    var put = HttpRequest.newBuilder().PUT(balanceAndVersion)
+    // Each payment is its own entry, so none replaces another.
+    var put = HttpRequest.newBuilder().PUT(amount)
         .timeout(Duration.ofSeconds(5));
-    var missing = new HashSet<>(REPLICAS); // three of them
+    var missing = new HashSet<URI>();
+    for (var url : REPLICAS) { // three of them
+      missing.add(URI.create(url + "/" + paymentId));
+    }
     for (int waitMs : List.of(0, 200, 400)) {
       Thread.sleep(waitMs); // Resend. Never roll back.
       missing.removeIf(url -> http

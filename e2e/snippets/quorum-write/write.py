@@ -8,15 +8,16 @@ REPLICAS = [f"{os.environ['SERVICE_URL']}/{n}" for n in (1, 2, 3)]
 
 
 # region
-def write(balance: int, version: int) -> str:
-    copy = {"balance": balance, "version": version}
-    missing = set(REPLICAS)  # three of them
+# Each payment is its own entry, so none replaces another.
+def record(payment_id: str, cents: int) -> str:
+    missing = {f"{url}/{payment_id}" for url in REPLICAS}
     for wait in (0, 0.2, 0.4):
         time.sleep(wait)
         for url in list(missing):  # Resend. Never roll back.
             with suppress(requests.RequestException):
-                if requests.put(url, json=copy, timeout=5).ok:
+                if requests.put(url, json=cents, timeout=5).ok:
                     missing.remove(url)
-        if len(missing) <= 1: return "saved"
+        if len(missing) <= 1:  # of three
+            return "saved"
     return "unknown"  # A silent replica may have it.
 # endregion

@@ -29,7 +29,8 @@ async def ask(question: str) -> str:
         try:
             return await call_model(question)  # tries once
         except (httpx.TransportError, Overloaded):
-            if tries == 3 or budget < 10: raise
+            if tries == 3 or budget < 10:
+                raise
             budget -= 10
             await asyncio.sleep(random.uniform(0, tries / 2))
 # endregion

@@ -5,6 +5,7 @@ import subprocess
 PORT = int(os.environ["PORT"])
 DATA_PORT = int(os.environ["DATA_PORT"])
 TIMEOUT_S = int(os.environ["TIMEOUT_S"])
+REPORT_ID = 42
 
 
 def build_report() -> str:

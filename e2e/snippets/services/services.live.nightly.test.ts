@@ -40,8 +40,10 @@ const services = {
     find: findPostgres,
     python: ['psycopg2', 'python3-psycopg2'],
     start: startPostgres,
-    prepare: (server) => psql(server, "CREATE TABLE report AS SELECT '' AS body, 0 AS fence"),
-    report: (server) => psql(server, 'SELECT body FROM report'),
+    prepare: (server) =>
+      psql(server, "CREATE TABLE report AS SELECT id, '' AS body, 0 AS fence FROM generate_series(41, 42) id"),
+    // Another report's row must stay empty.
+    report: (server) => psql(server, "SELECT string_agg(body, '') FROM report"),
   },
 } satisfies Record<string, Service>;
 
@@ -131,7 +133,7 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
       await rulesOut('Ana overwrites Bo', () => expect(last).toBe('by Bo'));
       expect(ana.printed()).toMatch(refusal);
     };
-    return { lock, data, start, expectOnlyBoWrites };
+    return { lock, data, start, report, expectOnlyBoWrites };
   }
 
   test.skipIf(areSnippetsBroken)(
@@ -145,7 +147,7 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
   );
 
   test('Bo gets the lock while Ana is frozen, and her late write is refused', needs(...findings), async (context) => {
-    const { start, expectOnlyBoWrites } = await setUp(context);
+    const { start, report, expectOnlyBoWrites } = await setUp(context);
     const beganMs = performance.now();
     const ana = start('Ana', timeoutS);
     await untilLocked(ana);
@@ -154,6 +156,9 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
       await rulesOut('a frozen holder blocks everybody', () => untilLocked(bo));
       expect(performance.now() - beganMs, 'Bo has to wait for her').toBeGreaterThan(1000 * timeoutS);
       await expectOnlyBoWrites(ana, bo);
+      // The lock that Ana has lost can be taken again.
+      await start('Cleo', longS).ended;
+      expect(await report()).toBe('by Cleo');
     };
     await judge(file, trial(), () => ana.printed() + bo.printed());
   });

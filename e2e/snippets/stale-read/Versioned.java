@@ -10,14 +10,18 @@ class Versioned extends App {
     while (true) {
       var stat = new Stat();
       var data = client.getData().storingStatIn(stat).forPath(path);
+      if (isShipped(data)) break; // Another worker was faster.
       var parcel = pack(data);
       try {
         client.setData().withVersion(stat.getVersion())
             .forPath(path, markedShipped(data));
-        ship(parcel);
-        break;
-      } catch (BadVersionException old) { /* read it again */ }
+      } catch (BadVersionException old) {
+        continue; // What we read was old.
+      }
+      ship(parcel);
+      break;
     }
     // endregion
+    say("is done");
   }
 }

@@ -1,8 +1,10 @@
 import { connect } from 'zootrope/client';
 import {
   hosts,
+  isShipped,
   markedShipped,
   pack,
+  say,
   ship,
   timeoutMs,
 } from '../zookeeper/app.ts';
@@ -13,14 +15,17 @@ const path = '/orders/17';
 // region
 for (;;) {
   const { data, stat } = await zk.getData(path);
+  if (isShipped(data)) break; // Another worker was faster.
   const parcel = await pack(data);
   try {
     await zk.setData(path, markedShipped(data), stat.version);
-    await ship(parcel);
-    break;
   } catch (error) {
-    // BadVersion: what we read was old.
-    if ((error as Error).name !== 'BadVersion') throw error;
+    // What we read was old.
+    if ((error as Error).name === 'BadVersion') continue;
+    throw error;
   }
+  await ship(parcel);
+  break;
 }
 // endregion
+await say('is done');

@@ -1,6 +1,7 @@
 import { connect } from 'zootrope/client';
 import {
   callModel,
+  giveUp,
   hosts,
   nextQuestion,
   timeoutMs,
@@ -11,8 +12,10 @@ const zk = await connect(hosts, { timeoutMs });
 // region
 async function askModel(question: string) {
   // As many as the model has slots, for all processes.
-  // The sixth caller waits here.
-  const permit = await zk.semaphore('/model/permits', 5);
+  // The sixth caller waits here, but not for ever.
+  const permit = await zk.semaphore('/model/permits', 5, {
+    signal: AbortSignal.timeout(20_000),
+  });
   try {
     return await callModel(question);
   } finally {
@@ -21,6 +24,11 @@ async function askModel(question: string) {
 }
 // endregion
 
-await Promise.allSettled(
-  Array.from({ length: 4 }, () => askModel(nextQuestion())),
+await Promise.all(
+  Array.from({ length: 4 }, () =>
+    askModel(nextQuestion()).catch(
+      (error: unknown) =>
+        (error as Error).name === 'TimeoutError' && giveUp(),
+    ),
+  ),
 );

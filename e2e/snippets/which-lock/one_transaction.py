@@ -1,5 +1,5 @@
 import psycopg2
-from app import PORT, TIMEOUT_S, build_report
+from app import PORT, REPORT_ID, TIMEOUT_S, build_report
 
 db = psycopg2.connect(host="127.0.0.1", port=PORT, user="postgres")
 
@@ -9,8 +9,11 @@ with db, db.cursor() as sql:  # One transaction.
         "SET LOCAL idle_in_transaction_session_timeout = %s",
         [f"{TIMEOUT_S}s"],
     )
-    sql.execute("SELECT pg_advisory_xact_lock(42)")
+    sql.execute("SELECT pg_advisory_xact_lock(%s)", [REPORT_ID])
     report = build_report()
     # Raises if the server has ended the session.
-    sql.execute("UPDATE report SET body = %s", [report])
+    sql.execute(
+        "UPDATE report SET body = %s WHERE id = %s",
+        [report, REPORT_ID],
+    )
 # endregion

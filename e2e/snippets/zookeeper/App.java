@@ -59,7 +59,9 @@ class App {
   }
 
   static String nextPrices() throws InterruptedException {
-    return ask("calculates");
+    var prices = ask("calculates");
+    if (prices.equals("fail")) throw new IllegalStateException("no prices");
+    return prices;
   }
 
   static void send(String prices, long epoch) {
@@ -77,6 +79,10 @@ class App {
   static String pack(byte[] order) throws InterruptedException {
     ask("packs for " + new String(order));
     return new String(order);
+  }
+
+  static boolean isShipped(byte[] order) {
+    return new String(order).endsWith(", shipped");
   }
 
   static byte[] markedShipped(byte[] order) {

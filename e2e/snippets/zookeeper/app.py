@@ -44,7 +44,9 @@ def announce(epoch: int) -> None:
 
 
 def next_prices() -> str:
-    return ask("calculates")
+    if (prices := ask("calculates")) == "fail":
+        raise RuntimeError("no prices")
+    return prices
 
 
 def send(prices: str, epoch: int) -> None:
@@ -62,6 +64,10 @@ def work_on(tasks: list[str]) -> None:
 def pack(order: bytes) -> str:
     ask("packs for", order.decode())
     return order.decode()
+
+
+def is_shipped(order: bytes) -> bool:
+    return order.endswith(b", shipped")
 
 
 def marked_shipped(order: bytes) -> bytes:

@@ -13,25 +13,25 @@ export function say(words: string): Promise<void> {
 }
 
 /** Each answer goes to the oldest open question. */
-export function ask(words: string, signal?: AbortSignal): Promise<string> {
+export function ask(words: string): Promise<string> {
   void say(`${words} ?`);
-  const answer = turn.then(async () => String(await once(answers, 'line', { signal })));
-  turn = answer.catch(() => undefined);
+  const answer = turn.then(async () => String(await once(answers, 'line')));
+  turn = answer;
   return answer;
 }
 
-export const buildReport = (signal?: AbortSignal): Promise<string> => ask('builds', signal);
+export const buildReport = (): Promise<string> => ask('builds');
 export const save = (report: string, token: number): Promise<void> => say(`saves ${report} ${token}`);
 export const work = (): Promise<void> => say('works');
 export const giveUp = (): Promise<void> => say('gives up');
-export const log = (what: string): void => void say(`logs ${what}`);
+export const log = (what: unknown): void => void say(`logs ${String(what)}`);
 export const announce = (epoch: number): Promise<string> => ask(`announces ${epoch}`);
-export const nextPrices = (): Promise<string> => ask('calculates');
 export const send = (prices: string, epoch: number): Promise<void> => say(`sends ${prices} ${epoch}`);
 export const backOff = (): Promise<string> => ask('backs off');
 export const workOn = (tasks: string[]): Promise<string> => ask(`works on ${tasks.join(' ')}`);
 export const pack = (order: Buffer | null): Promise<string> =>
   ask(`packs for ${String(order)}`).then(() => String(order));
+export const isShipped = (order: Buffer | null): boolean => String(order).endsWith(', shipped');
 export const markedShipped = (order: Buffer | null): string => `${String(order)}, shipped`;
 export const ship = (parcel: string): Promise<void> => say(`ships to ${parcel}`);
 export const apply = (setting: Buffer | null): void => void say(`applies ${String(setting)}`);
@@ -39,6 +39,12 @@ export const nextNight = (): Promise<string> => ask('sleeps');
 export const customers = ['cleo', 'dan'];
 export const bill = (customer: string, { key }: { key: string }): Promise<string> => ask(`bills ${customer} ${key}`);
 export const nextQuestion = (): string => 'Why?';
+
+export async function nextPrices(): Promise<string> {
+  const prices = await ask('calculates');
+  if (prices === 'fail') throw new Error('no prices');
+  return prices;
+}
 
 export async function callModel(question: string): Promise<string> {
   const answer = await ask(`calls with ${question}`);

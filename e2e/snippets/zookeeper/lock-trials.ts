@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { rulesOut } from '../harm.ts';
 import { until } from './program.ts';
-import { briefMs, lineOf, type Trial } from './trial.ts';
+import { briefMs, expires, lineOf, type Trial } from './trial.ts';
 
 const report = '/locks/report';
 
@@ -20,6 +20,11 @@ export const twoHolders: Trial = async ({ start }) => {
   ana.kill('SIGCONT');
   const late = Number(await ana.says('saves old'));
   await rulesOut('storage cannot tell that a write is late', () => expect(late).toBeLessThan(highest));
+
+  const again = await start();
+  await again.says('builds');
+  again.answer('newest');
+  expect(Number(await again.says('saves newest'))).toBeGreaterThan(highest);
 };
 
 export const deadHolder: Trial = async ({ zk, start, lock }) => {
@@ -36,6 +41,18 @@ export const deadHolder: Trial = async ({ zk, start, lock }) => {
   await ana.says('times out');
   expect((await bo).state).toBe('held');
   expect(await ana.hasSession()).toBe(true);
+
+  // A second worker loses the lock during its job. When it gives up, it must leave the next holder alone.
+  const cleo = await start(briefMs);
+  await lineOf(zk, report, 2);
+  await (await bo).release();
+  await cleo.says('builds');
+  cleo.kill('SIGSTOP');
+  const next = await lock(report);
+  cleo.kill('SIGCONT');
+  await cleo.says('times out');
+  expect(await lineOf(zk, report, 1)).toHaveLength(1);
+  expect(next.state).toBe('held');
 };
 
 export const orphanLock: Trial = async ({ zk, start, lock }) => {
@@ -70,6 +87,15 @@ export const lockRecipe: Trial = async ({ zk, start, lock }) => {
   patience.abort();
   expect(await bo).toContain('aborted');
   await waitsFor(anas);
+
+  // A second worker loses its place with its session. That is no turn either.
+  const dan = await start(briefMs);
+  await lineOf(zk, report, 3);
+  dan.kill('SIGSTOP');
+  await expires(dan);
+  dan.kill('SIGCONT');
+  await until(() => dan.network.sessions.size > 1 || dan.complaints.length > 0);
+  expect(dan.said).toEqual([]);
   await ana.release();
   await cleo.says('works');
 };
@@ -122,4 +148,13 @@ export const leaderElection: Trial = async ({ zk, start }) => {
   bo.kill('SIGCONT');
   expect(Number(await bo.says('sends old'))).toBeLessThan(third);
   await bo.goesOnUntil('logs stepped down');
+
+  // An error in her work doesn't end Ana's candidacy.
+  ana.answer();
+  await ana.says('calculates');
+  bo.kill('SIGKILL');
+  ana.answer('fail');
+  await ana.says('backs off');
+  ana.said.length = 0;
+  await ana.goesOnUntil('announces');
 };

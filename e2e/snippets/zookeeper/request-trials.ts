@@ -71,15 +71,20 @@ export const timingNotLoad: Trial = async ({ start }) => {
   bo.kill('SIGKILL');
   const cleo = await start();
   await until(() => ana.said.length - 4 + cleo.said.length >= 2);
+  // Nobody finishes, so her other callers never get one.
+  await cleo.says('gives up');
 };
 
 export const staleRead: Trial = async ({ zk, start }) => {
   await zk.create('/orders');
   const order = await zk.create('/orders/17', 'Old Street');
-  const bo = await start();
-  await bo.says('packs for Old Street');
+  const workers = [await start(), await start()];
+  for (const worker of workers) await worker.says('packs for Old Street');
   await zk.setData(order, 'New Street');
-  const street = await bo.goesOnUntil('ships to');
-  await rulesOut('the parcel goes to the old address', () => expect(street).toBe('New Street'));
+  for (const worker of workers) await worker.goesOnUntil('is done');
+  const parcels = workers.flatMap(({ said }) => said.filter((line) => line.startsWith('ships')));
+  await rulesOut('the parcel goes to the old address, or twice', () =>
+    expect(parcels).toEqual(['ships to New Street']),
+  );
   expect(String((await zk.getData(order)).data)).toBe('New Street, shipped');
 };

@@ -85,7 +85,8 @@ export const lostWatch: Trial = async ({ zk, start }) => {
   await zk.create('/shop');
   const price = await zk.create('/shop/price', 'first');
   const ana = await start(briefMs);
-  await ana.says('applies first');
+  const bo = await start();
+  for (const follower of [ana, bo]) await follower.says('applies first');
 
   ana.network.goesDown();
   await expires(ana);
@@ -97,6 +98,7 @@ export const lostWatch: Trial = async ({ zk, start }) => {
     await ana.says('applies later');
   });
   expect(ana.network.sessions.size).toBeGreaterThan(1);
+  await bo.says('applies later');
 };
 
 export const plainKazooWatch: Trial = async ({ zk, start }) => {
