@@ -6,6 +6,7 @@ import type { StoryScene } from '../core/pictures/stage/read/cast.ts';
 import type { DrawingBuilder } from '../core/pictures/stage/read/drawing-builder.ts';
 import cacheTiers from './latency-aware-cache/drawing/build.ts';
 import cascade from './retry-storm/drawing/build.ts';
+import dashboard from './two-holders/drawing/build.ts';
 import doorway from './timing-not-load/drawing/build.ts';
 import election from './leader-election/drawing/build.ts';
 import ledger from '../core/pictures/drawings/ledger/build.ts';
@@ -18,6 +19,7 @@ import workerPool from './kazoo-retry/drawing/build.ts';
 export const builders = {
   'cache-tiers': cacheTiers,
   cascade,
+  dashboard,
   doorway,
   election,
   ledger,

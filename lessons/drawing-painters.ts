@@ -3,6 +3,7 @@ import type { DrawingPainter } from '../core/pictures/stage/paint/scene.ts';
 import type { DrawingData, DrawingName } from './drawing-builders.ts';
 import cacheTiers from './latency-aware-cache/drawing/paint.ts';
 import cascade from './retry-storm/drawing/paint.ts';
+import dashboard from './two-holders/drawing/paint.ts';
 import doorway from './timing-not-load/drawing/paint.ts';
 import election from './leader-election/drawing/paint.ts';
 import ledger from '../core/pictures/drawings/ledger/paint.ts';
@@ -14,6 +15,7 @@ import workerPool from './kazoo-retry/drawing/paint.ts';
 const painters: { [Name in DrawingName]: DrawingPainter<DrawingData<Name>> } = {
   'cache-tiers': cacheTiers,
   cascade,
+  dashboard,
   doorway,
   election,
   ledger,

@@ -65,9 +65,9 @@ test.each([
   [
     'two-holders/corrected',
     [
-      'lock.token)',
-      '.catch(console.log); // refused',
-      'if (token < memory.highest)',
+      'lock.token',
+      'export function accepts(token) {',
+      'if (token < memory.highest) {',
       'return false;',
       'memory.highest = token;',
       'return true;',
@@ -124,8 +124,8 @@ describe('a card', () => {
   test('stays on its line while it is frozen, without a timer', () => {
     const { line, timer } = card(stageNamed('two-holders'), 'ana');
     expect(valueAt(timer, instantAt(1000))).toMatchObject({ toMs: expect.closeTo(4800, -3) });
-    expect([valueAt(line, instantAt(3000)), valueAt(timer, instantAt(3000))]).toEqual([1, null]);
-    expect(valueAt(line, instantAt(21_000))).toBe(1);
+    expect([valueAt(line, instantAt(3000)), valueAt(timer, instantAt(3000))]).toEqual([2, null]);
+    expect(valueAt(line, instantAt(21_000))).toBe(2);
   });
 
   test('forgets its line and its values when it is killed', () => {

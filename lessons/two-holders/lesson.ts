@@ -76,7 +76,14 @@ export default lesson({
   faults: ({ silentFromMs, silenceMs }) => [
     { type: 'pause', process: 'ana', fromMs: silentFromMs, toMs: silentFromMs + silenceMs },
   ],
-  scene: { omits: ['recipe'], hanging: ['ana', 'bo'], job: 'query', isMirrored: true, machine: 'lockHolder' },
+  scene: {
+    drawing: { name: 'dashboard' },
+    omits: ['recipe'],
+    hanging: ['ana', 'bo'],
+    job: 'query',
+    isMirrored: true,
+    machine: 'lockHolder',
+  },
   events: {
     'late-write': writtenLate('ana', 'bo'),
     'write-refused': refused('ana'),

@@ -9,6 +9,7 @@ import { exerciseFigure } from '../kit/exercise/views.ts';
 import { firstAttack } from '../kit/fixtures/first-attack.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { storyStage } from '../kit/story-stage.ts';
+import painter from './drawing/paint.ts';
 import { twoHoldersExercise as exercise } from './exercise.ts';
 import lesson from './lesson.ts';
 
@@ -17,32 +18,29 @@ const broken = stageOf('as-written');
 const fixed = stageOf('corrected');
 
 describe.each([
-  { width: 680, height: 380 },
-  { width: 336, height: 226 },
-])('at a width of $width', (size) => {
-  const plan = planStage(broken, size, { code: false });
+  { width: 780, height: 470 },
+  { width: 370, height: 380 },
+  { width: 336, height: 200 },
+])('at $width by $height', (size) => {
   const wordsAt = (atMs: number, stage = broken) =>
-    pictureOf(stage, plan, { atMs })
-      .shapes.flatMap((shape) => (shape.is === 'text' ? shape.text : []))
-      .join(' ');
-
-  test('cause, culprit and victim stand from left to right', () => {
-    const order = [...plan.frames].sort(([, a], [, b]) => a.x - b.x).map(([id]) => id);
-    expect(order).toEqual(['zookeeper', 'ana', 'bo', 'resource']);
-  });
+    pictureOf(stage, planStage(stage, size, { code: false, painter }), { atMs }).shapes.flatMap((shape) =>
+      shape.is === 'text' && shape.text.length > 1 ? shape.text : [],
+    );
 
   test('Ana’s query finishes while she is frozen', () => {
-    expect(wordsAt(4000)).not.toMatch(/result waiting|ready/);
-    expect(wordsAt(6000)).toMatch(/result waiting|ready/);
+    expect(wordsAt(4000)).not.toContain('counted 1,274');
+    expect(wordsAt(6000)).toEqual(expect.arrayContaining(['frozen', 'counted 1,274']));
   });
 
-  test('the late write is shown with its cause, and with what it erased', () => {
-    expect(wordsAt(22_050)).toMatch(/expired.*Bo’s numbers.*erased.*Ana’s old numbers.*frozen (for )?20 s.*is done/);
+  test('the dashboard goes down as in the story’s opening', () => {
+    const shownAt = (atMs: number) => /Orders today (\S+)/.exec(wordsAt(atMs).join(' '))![1];
+    expect([1000, 17_000, 22_050].map(shownAt)).toEqual(['1,250', '1,310', '1,274']);
+    expect(wordsAt(22_050).length).toBeLessThanOrEqual(10);
   });
 
-  test('a token’s refusal erases nothing', () => {
-    expect(wordsAt(22_050, fixed)).toContain('1 < 2: refused');
-    expect(wordsAt(22_050, fixed)).not.toContain('erased');
+  test('an old token bounces off', () => {
+    expect(wordsAt(22_005, fixed)).not.toContain('refused');
+    expect(wordsAt(22_050, fixed).join(' ')).toMatch(/Orders today 1,310 seen token 2 1,274 token 1 refused/);
   });
 });
 

@@ -39,15 +39,15 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
   const isOrderly = ana.atMs < expiredMs && nowMs < bo.atMs && writesOf(trace).at(-1)!.who === 'bo';
   const facts: [boolean, ...string[]][] = [
     [isLost, 'Bo’s work is lost', 'The same accident', 'before the client notices', 'Without a fix, Ana overwrites Bo'],
-    [isLost, `arrive ${duration(ana.atMs - bo.atMs)} after his`],
+    [isLost, `arrives ${duration(ana.atMs - bo.atMs)} after his`],
     [isLucky, 'Two holders', 'Accepted', 'gets in, but before Bo’s', 'Bo will write next'],
     [isLucky, `is ${duration(bo.atMs - ana.atMs)} ahead`],
     [isUnlocked, 'still believes that the lock is hers'],
     [isUnlocked && !ana.isAccepted, 'Refused', 'Bo’s work is safe', 'token 1, and the storage has already seen'],
     [isUnlocked && bo.atMs <= nowMs, 'Bo gets the lock, with token 2', 'remembers his token'],
-    [expiredMs <= nowMs, `Expired at ${duration(expiredMs)}`, 'Her session has expired'],
+    [expiredMs <= nowMs, 'Her session has expired'],
     [isOrderly, 'No harm'],
-    [isKept, 'Her session survived', 'Safe, this time', 'so her token is the highest'],
+    [isKept, 'Safe, this time', 'so her token is the highest'],
     [isKept, `while Bo waits ${Math.round((bo.atMs - workMs) / 1000) - 1} s`],
     [isKept, dialMs > 0 ? `had ${duration(dialMs)} left` : 'Her dial was empty'],
     [silenceMs === 0, 'Without a freeze'],

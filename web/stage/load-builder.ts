@@ -4,6 +4,7 @@ import type { DrawingName } from '../../lessons/drawing-builders.ts';
 const builders: Record<DrawingName, () => Promise<{ default: DrawingBuilder }>> = {
   'cache-tiers': () => import('../../lessons/latency-aware-cache/drawing/build.ts'),
   cascade: () => import('../../lessons/retry-storm/drawing/build.ts'),
+  dashboard: () => import('../../lessons/two-holders/drawing/build.ts'),
   doorway: () => import('../../lessons/timing-not-load/drawing/build.ts'),
   election: () => import('../../lessons/leader-election/drawing/build.ts'),
   ledger: () => import('../../core/pictures/drawings/ledger/build.ts'),

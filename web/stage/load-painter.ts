@@ -4,6 +4,7 @@ import type { DrawingName } from '../../lessons/drawing-builders.ts';
 const painters: Record<DrawingName, () => Promise<{ default: DrawingPainter }>> = {
   'cache-tiers': () => import('../../lessons/latency-aware-cache/drawing/paint.ts'),
   cascade: () => import('../../lessons/retry-storm/drawing/paint.ts'),
+  dashboard: () => import('../../lessons/two-holders/drawing/paint.ts'),
   doorway: () => import('../../lessons/timing-not-load/drawing/paint.ts'),
   election: () => import('../../lessons/leader-election/drawing/paint.ts'),
   ledger: () => import('../../core/pictures/drawings/ledger/paint.ts'),
