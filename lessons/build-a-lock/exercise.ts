@@ -9,7 +9,7 @@ const workAndRelease = (znode: string) => `await work();\nawait zk.delete(${znod
 const race = (mode: string, wait: string, ending = workAndRelease('lock')) => ({
   code: `const lock = '/job';
 const mode = '${mode}';
-while (!await tryCreate(lock, mode)) {
+while (!(await tryCreate(lock, mode))) {
 ${indented(wait)}
 }
 ${ending}`,
@@ -21,7 +21,7 @@ const queue = (wait: string) => ({
 const me = await zk.create(
   '/locks/lock-', '', { mode });
 let prev;
-while (prev = await ahead(me)) {
+while ((prev = await ahead(me))) {
 ${indented(wait)}
 }
 ${workAndRelease('me')}`,

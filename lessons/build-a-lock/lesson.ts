@@ -17,6 +17,7 @@ import { recordOf, topic, who } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { citedBy, enters, hears, last } from '../kit/story/events.ts';
 import { waitersServed } from '../kit/outcome/work.ts';
+import { code } from './code/index.ts';
 import { lockLane, stuck, workerLane } from './lanes.ts';
 
 const named = ['ana', 'bo', 'cleo', 'dan'];
@@ -56,7 +57,7 @@ const workersWith =
       ];
       const wires = { acquire: [lock], release: [lock], close: [`${name}/session`] };
       return {
-        [`${name}/errand`]: { machine: stepListMachine, input: { name, steps, language: 'javascript' }, wires },
+        [`${name}/errand`]: { machine: stepListMachine, input: { name, steps }, wires },
         ...lockOf(name, sessionTimeoutMs, servers),
       };
     });
@@ -94,6 +95,7 @@ export default lesson({
   question: 'Can you build a lock that we can’t break?',
   path: 'Locks and sessions',
   minutes: 15,
+  code,
   // Eva and Finn take part in the exercises.
   scene: { sessions: [...named, 'eva', 'finn'], drawing: { name: 'tickets' } },
   knobs,

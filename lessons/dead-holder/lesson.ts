@@ -11,6 +11,7 @@ import { handover, stuckInLine } from '../kit/outcome/locks.ts';
 import { doneIf } from '../kit/outcome/work.ts';
 import { boFinishes, boGetsHisTurn, keptWhileAlive, turnSpoiled, lostAlive } from './checks.ts';
 import { claimsOf } from './claims.ts';
+import { code } from './code/index.ts';
 import { earlier } from './earlier/edition.ts';
 import { closesSession, crashes, fates, faults, hangs, isLeftAlone, isToldToStop, kill, script } from './fates.ts';
 import { heartbeats, standstill, worker } from './lanes.ts';
@@ -48,6 +49,7 @@ export default lesson({
   topic: 'Heartbeats and liveness',
   question: 'The lock holder’s work hangs. When does the next one get the lock?',
   minutes: 9,
+  code,
   path: 'Locks and sessions',
   explains: 'absent-holder',
   knobs,

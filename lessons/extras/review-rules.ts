@@ -23,7 +23,7 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
   },
   'lost-watch': {
     check: 'After a reconnection, the code reads again and sets its watches again.',
-    why: 'Watches end with their session, and a new watch doesn’t report what you missed.',
+    why: 'A watch can be lost with its connection or session, and a new one doesn’t report what you missed.',
     figure: 'end',
   },
   session: {

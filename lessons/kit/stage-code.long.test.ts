@@ -27,14 +27,14 @@ function listingsOf({ boxes }: Pick<Stage, 'boxes'>): [string, StageListing][] {
 }
 
 test.each([
-  ['lock-recipe', ['cleo: if prev := before(me): assumes I’m next']],
+  ['lock-recipe', ['cleo: if ((prev = await ahead(me))) { assumes I’m next']],
   ['lock-recipe/corrected', []],
   ['lock-recipe/holder', []],
   ['two-holders', ['ana: await report.write(text); assumes I hold it']],
   ['two-holders/long-session', []],
   ['two-holders/corrected', []],
   ['lost-watch', ['ana: await refresh(); only the first session']],
-  ['lost-watch/only-watches', ["ana: zk.exists('/price', refresh)); doesn’t read again"]],
+  ['lost-watch/only-watches', ["ana: zk.on('expired', () => zk.exists('/price', refresh)); doesn’t read again"]],
   // She uses an old price only while she is cut off.
   ['lost-watch/also-reads', []],
   ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
@@ -48,7 +48,7 @@ test.each([
   ['timing-not-load/spread', []],
   ['runs-twice', ['bo: await bill(c); assumes I’m first']],
   ['runs-twice/corrected', []],
-  ['orphan-lock', ['bo: catch {} // it’s ephemeral assumes it’s gone']],
+  ['orphan-lock', ["bo: console.warn(error); // It's ephemeral anyway. assumes it’s gone"]],
   ['orphan-lock/corrected', []],
   ['timing-not-load/local', ['callers: await semaphoreOfThisProcess(5); counts one process']],
   ['retry-storm', ['app', 'framework'].map((id) => `${id}: for n in range(3): retries the retries`)],
@@ -61,7 +61,7 @@ test.each([
 
 test.each([
   ['lock-recipe/corrected', ['while']],
-  ['dead-holder/work-timeout', ['try:', 'timeout=20', 'finally:']],
+  ['dead-holder/work-timeout', ['const signal = AbortSignal.timeout(20_000);', '{ signal }']],
   [
     'two-holders/corrected',
     [
@@ -92,7 +92,7 @@ test.each([
 describe('a card', () => {
   test('shows the two tens as stale from the second read on, and Ana’s as harm once she writes', () => {
     const stage = stageNamed('lock-recipe');
-    const [ana, cleo] = [card(stage, 'ana').values[3]!, card(stage, 'cleo').values[3]!];
+    const [ana, cleo] = [card(stage, 'ana').values[7]!, card(stage, 'cleo').values[7]!];
     const [atMs, seq] = cleo[0]!;
     expect(valueAt(ana, { atMs, seq: seq - 1 })).toEqual({ text: '10', tone: 'calls' });
     for (const track of [ana, cleo])
@@ -105,9 +105,8 @@ describe('a card', () => {
     ).toBe('harm');
   });
 
-  test('has the same line for giving up as the waiter who does', () => {
-    const stage = stageNamed('lock-recipe');
-    expect(card(stage, 'cleo').listing.lines[2]!.text).toContain('# or quit');
+  test('goes from its wait to its `finally` block when it gives up', () => {
+    expect(card(stageNamed('lock-recipe'), 'bo').line.map(([, , line]) => line)).toEqual([-1, 1, 4, 5, 11, -1]);
   });
 
   test('numbers fencing tokens as the timeline does', () => {
@@ -117,8 +116,8 @@ describe('a card', () => {
 
   test('skips the condition of an `if`, and returns to that of a `while`', () => {
     const path = (name: string) => card(stageNamed(name), 'cleo').line.map(([, , line]) => line);
-    expect(path('lock-recipe')).toEqual([-1, 0, 1, 2, 3, 4, 5, -1]);
-    expect(path('lock-recipe/corrected')).toEqual([-1, 0, 1, 2, 1, 2, 1, 3, 4, 5, -1]);
+    expect(path('lock-recipe')).toEqual([-1, 1, 4, 5, 7, 8, 9, 11, -1]);
+    expect(path('lock-recipe/corrected')).toEqual([-1, 1, 4, 5, 4, 5, 4, 7, 8, 9, 11, -1]);
   });
 
   test('stays on its line while it is frozen, without a timer', () => {
@@ -131,8 +130,8 @@ describe('a card', () => {
   test('forgets its line and its values when it is killed', () => {
     const kill: Decision = { type: 'fault', fault: { type: 'kill', process: 'ana', fromMs: 10_000 } };
     const { line, values } = card(stageNamed('lost-watch', [kill]), 'ana');
-    expect(valueAt(values[4]!, instantAt(9000))?.text).toBe('$10');
-    expect([valueAt(line, instantAt(30_000)), valueAt(values[4]!, instantAt(30_000))]).toEqual([-1, null]);
+    expect(valueAt(values[3]!, instantAt(9000))?.text).toBe('$10');
+    expect([valueAt(line, instantAt(30_000)), valueAt(values[3]!, instantAt(30_000))]).toEqual([-1, null]);
   });
 });
 

@@ -25,6 +25,7 @@ import {
   secondReadOfLostUpdate,
   whyLucky,
 } from './checks.ts';
+import { code } from './code/index.ts';
 import { earlier } from './earlier/edition.ts';
 import { bothWork, contender, stock } from './lanes.ts';
 
@@ -101,6 +102,7 @@ export default lesson({
   question: 'The one before you in line gives up. Is it your turn?',
   path: 'Locks and sessions',
   minutes: 8,
+  code,
   explains: 'orderly-queue',
   knobs,
   scene: {

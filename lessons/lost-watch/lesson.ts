@@ -14,6 +14,7 @@ import { last, emits, type Event, type Match } from '../kit/story/events.ts';
 import { expiredSessions } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
 import { catchesUp, follower, hearsPromptly, writer, latestPrice, restoredWatch } from './checks.ts';
+import { code } from './code/index.ts';
 import * as lanes from './lanes.ts';
 
 const path = '/price';
@@ -68,7 +69,7 @@ export default lesson({
   question: 'You follow a setting. You reconnect. Will you hear of a change?',
   path: 'Locks and sessions',
   minutes: 10,
-  language: 'javascript',
+  code,
   scene: { closeUp: 'ana', hides: ['bo'], sessions: ['ana'], code: ['ana'] },
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,

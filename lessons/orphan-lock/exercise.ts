@@ -11,14 +11,15 @@ import { createRequest, preparedZnodes } from '../kit/exercise/surroundings.ts';
 
 const leaving = (leave: string) => ({
   code: `const mode = 'ephemeralSequential';
-const myZnode = await zk.create(
-  '/lock/n-', '', { mode });
-if (await waitForTurn(myZnode, patienceMs))
+const me = await zk.create(
+  '/lock/lock-', '', { mode });
+if (await waitForTurn(me, patienceMs)) {
   await work();
+}
 ${leave}`,
 });
 const retrying = (loop: string, onError: string) =>
-  leaving(`${loop} {\n  try {\n    await zk.delete(myZnode);\n    break;\n  } catch ${onError}\n}`);
+  leaving(`${loop} {\n  try {\n    await zk.delete(me);\n    break;\n  } catch ${onError}\n}`);
 const pause = '{\n    await sleep(2000);\n  }';
 
 const starts = { ana: 200, bo: 1000, cleo: 8000 };
@@ -32,7 +33,7 @@ export const orphanLockExercise: Exercise = {
   brief: 'Cleo gets the lock, whichever messages get lost. Bo must finish, and keep his session.',
   staging: { speed: 2 },
   titles: { code: 'What Ana, Bo and Cleo run' },
-  start: leaving('try {\n  await zk.delete(myZnode);\n} catch {} // it’s ephemeral anyway'),
+  start: leaving('try {\n  await zk.delete(me);\n} catch {} // it’s ephemeral anyway'),
   calls: [
     ['await waitForTurn(path, ms)', 'true once that znode is first in line; false if the time runs out'],
     ['patienceMs', '5000 for Bo; null, or no limit, for the others'],

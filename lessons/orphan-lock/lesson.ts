@@ -10,6 +10,7 @@ import { emits, enters, last, type Match } from '../kit/story/events.ts';
 import { beliefs } from '../../core/pictures/timeline/lanes/beliefs.ts';
 import { stuckInLine, handover } from '../kit/outcome/locks.ts';
 import { waitersServed } from '../kit/outcome/work.ts';
+import { code } from './code/index.ts';
 import { bosWait, bosZnode, place, stuck, waiter, withRestart } from './lanes.ts';
 
 const knobs = {
@@ -84,7 +85,7 @@ export default lesson({
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
   minutes: 8,
-  language: 'javascript',
+  code,
   scene: { hides: ['resource', 'dan'], sessions: ['bo'], drawing: { name: 'tickets', options: { hidesNames: true } } },
   explains: 'blocked-queue',
   knobs,

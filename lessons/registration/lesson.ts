@@ -15,6 +15,7 @@ import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
 import { anaIsReachable } from '../kit/outcome/work.ts';
+import { code } from './code/index.ts';
 import { ana, anasZnode, newProcess, notFound } from './lanes.ts';
 
 const path = '/services/ana';
@@ -53,8 +54,8 @@ export default lesson({
   topic: 'Service discovery',
   question: 'I restarted. Can clients still find me?',
   path: 'Locks and sessions',
-  language: 'javascript',
   minutes: 10,
+  code,
   scene: {
     ...registryScene,
     boxes: [{ id: 'ana' }, { id: 'new-ana', name: 'New Ana' }, { id: 'a-client', name: 'Clients', tier: 'resource' }],

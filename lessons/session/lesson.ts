@@ -10,6 +10,7 @@ import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { enters, withKnobs } from '../kit/story/events.ts';
 import { lesson } from '../kit/lesson.ts';
 import { registryScene } from '../kit/registry-scene.ts';
+import { code } from './code/index.ts';
 import {
   connectedInVain,
   cutDecided,
@@ -53,6 +54,7 @@ export default lesson({
   question: 'Your server goes silent. Is your session gone?',
   path: 'Locks and sessions',
   minutes: 10,
+  code,
   scene: { ...registryScene, client: 'countdown' },
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,

@@ -67,8 +67,6 @@ export interface StepListInput {
   /** How often it goes through the steps. If this is given, it records the `step` that it is at and the `jobs` that it has finished. */
   rounds?: number;
   stopsOn?: 'nothing' | 'loss' | 'doubt';
-  /** The stage shows its code in Python by default. Only a list that takes a homemade lock and works has JavaScript. */
-  language?: 'javascript';
 }
 
 interface StepListContext extends StepListInput {

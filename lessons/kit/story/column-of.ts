@@ -115,7 +115,9 @@ function programIn(text: string, { figure }: ProseScope, beats: readonly BeatTex
   const { boxes } = takeOf(lesson, script, script.shown, services.simulate).stage;
   const owner = boxes.find((each) => (box ? each.id === box : each.kind === 'card'));
   const listing = owner && 'listing' in owner ? owner.listing : undefined;
-  if (!listing) throw new RangeError(`the figure "${id}" has no code${box ? ` for "${box}"` : ''}`);
   const folds = foldsOf(findBeat(beats, id)!);
-  return listing.lines.filter(({ topic = '' }) => !folds.includes(topic)).map((line) => line.text);
+  const lines = listing?.lines.filter(({ topic = '' }) => !folds.includes(topic)) ?? [];
+  if (lines.length === 0)
+    throw new RangeError(`the figure "${id}" has no code for "${box ?? owner?.id}"; name a box that has some`);
+  return lines.map((line) => line.text);
 }

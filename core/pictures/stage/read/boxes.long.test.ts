@@ -256,7 +256,7 @@ test('a registration is blamed for the line that loses its znode, and its fix fo
     const { lines, blame } = boxIn(stage, 'card', 'ana').listing;
     return blame && lines[blame.line]!.text.trim();
   };
-  expect(blamed(stageOf(registration))).toBe('} catch {} // probably already there');
-  expect(blamed(stageOf(registration, 'frozen'))).toBe('await register(); // then serve');
+  expect(blamed(stageOf(registration))).toBe("console.log('Already registered');");
+  expect(blamed(stageOf(registration, 'frozen'))).toBe('await register();');
   expect(blamed(stageOf(registration, 'corrected'))).toBeUndefined();
 });

@@ -1,0 +1,18 @@
+import { ahead, gone, work, zk } from './app.js';
+
+const mode = 'ephemeralSequential';
+// @at errand:waiting @name join
+const me = await zk.create('/locks/lock-', '', { mode });
+try {
+  let prev;
+  // @at homemadeLock:queued.looking @name look
+  while ((prev = await ahead(me))) {
+    // @at homemadeLock:queued.watching homemadeLock:queued.waiting @name wait
+    await gone(prev);
+  }
+  // @at errand:working errand:hanging
+  await work();
+} finally {
+  // @at errand:leaving homemadeLock:withdrawing
+  await zk.delete(me);
+}

@@ -1,0 +1,97 @@
+// Generated from the files beside it by `npm run listings`.
+import type { Printed } from '../../kit/code/listing.ts';
+
+export const asWritten: Printed<'join' | 'leave' | 'ignore'> = {
+  lines: [
+    {"text":"const mode = 'ephemeralSequential';"},
+    {"text":"const me = await zk.create('/lock/lock-', '', { mode });","name":"join"},
+    {"text":"try {"},
+    {"text":"  if (await waitForTurn(me, patienceMs)) {","at":["lockHolder:waiting"]},
+    {"text":"    await work();","at":["lockHolder:calling","lockHolder:stopped"]},
+    {"text":"  }"},
+    {"text":"} finally {"},
+    {"text":"  await leave();"},
+    {"text":"}"},
+    {"text":""},
+    {"text":"async function leave() {"},
+    {"text":"  try {"},
+    {"text":"    await zk.delete(me);","name":"leave"},
+    {"text":"  } catch (error) {"},
+    {"text":"    console.warn(error); // It's ephemeral anyway.","name":"ignore"},
+    {"text":"  }"},
+    {"text":"}"},
+  ],
+};
+
+export const closing: Printed<'join' | 'leave' | 'ignore'> = {
+  lines: [
+    {"text":"const mode = 'ephemeralSequential';"},
+    {"text":"const me = await zk.create('/lock/lock-', '', { mode });","name":"join"},
+    {"text":"try {"},
+    {"text":"  if (await waitForTurn(me, patienceMs)) {","at":["lockHolder:waiting"]},
+    {"text":"    await work();","at":["lockHolder:calling","lockHolder:stopped"]},
+    {"text":"  }"},
+    {"text":"} finally {"},
+    {"text":"  await leave();"},
+    {"text":"  await zk.close();"},
+    {"text":"}"},
+    {"text":""},
+    {"text":"async function leave() {"},
+    {"text":"  try {"},
+    {"text":"    await zk.delete(me);","name":"leave"},
+    {"text":"  } catch (error) {"},
+    {"text":"    console.warn(error); // It's ephemeral anyway.","name":"ignore"},
+    {"text":"  }"},
+    {"text":"}"},
+  ],
+};
+
+export const recovering: Printed<'join' | 'leave' | 'ignore'> = {
+  lines: [
+    {"text":"const mode = 'ephemeralSequential';"},
+    {"text":"const id = randomId();"},
+    {"text":"const me = await zk","name":"join"},
+    {"text":"  .create(`/lock/${id}__lock__`, '', { mode })"},
+    {"text":"  .catch(() => findMine(id));"},
+    {"text":"try {"},
+    {"text":"  if (await waitForTurn(me, patienceMs)) {","at":["lockHolder:waiting"]},
+    {"text":"    await work();","at":["lockHolder:calling","lockHolder:stopped"]},
+    {"text":"  }"},
+    {"text":"} finally {"},
+    {"text":"  await leave();"},
+    {"text":"}"},
+    {"text":""},
+    {"text":"async function leave() {"},
+    {"text":"  try {"},
+    {"text":"    await zk.delete(me);","name":"leave"},
+    {"text":"  } catch (error) {"},
+    {"text":"    console.warn(error); // It's ephemeral anyway.","name":"ignore"},
+    {"text":"  }"},
+    {"text":"}"},
+  ],
+};
+
+export const retrying: Printed<'join' | 'leave'> = {
+  lines: [
+    {"text":"const mode = 'ephemeralSequential';"},
+    {"text":"const me = await zk.create('/lock/lock-', '', { mode });","name":"join"},
+    {"text":"try {"},
+    {"text":"  if (await waitForTurn(me, patienceMs)) {","at":["lockHolder:waiting"]},
+    {"text":"    await work();","at":["lockHolder:calling","lockHolder:stopped"]},
+    {"text":"  }"},
+    {"text":"} finally {"},
+    {"text":"  await leave();"},
+    {"text":"}"},
+    {"text":""},
+    {"text":"async function leave() {"},
+    {"text":"  try {"},
+    {"text":"    await zk.delete(me);","name":"leave"},
+    {"text":"  } catch (error) {"},
+    {"text":"    if (error.name === 'ConnectionLoss') {"},
+    {"text":"      return leave();"},
+    {"text":"    }"},
+    {"text":"    console.warn(error);"},
+    {"text":"  }"},
+    {"text":"}"},
+  ],
+};

@@ -1,0 +1,11 @@
+from time import sleep
+
+from app import zk
+
+# @at lister:idle
+while True:
+    reply = zk.get_children_async("/services")
+    # @at lister:asking
+    reply.wait()
+    # @at lister:sleeping @name sleep
+    sleep(1)
