@@ -18,3 +18,11 @@ test('the cursor rests on the axis when Bo ships after the last message', () => 
     expect(pacing.atMs(pacing.screenMsAt(until))).toBeLessThan(figure.endMs);
   }
 });
+
+test('a block of code that would be empty is reported', () => {
+  // The scene hides Ana's code, and hers is the first card.
+  const story = read('story.md').replace('::: code bo {#guess}', '::: code {#guess}');
+  expect(() => storyOf(lesson, story, meansFor(lesson))).toThrow(
+    'story.md:50: the figure "guess" has no code for "ana"',
+  );
+});

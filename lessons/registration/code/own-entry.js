@@ -1,5 +1,7 @@
 import { path, whenGone, zk } from './app.js';
 
+const retriable = ['ConnectionLoss', 'SessionExpired'];
+
 async function register() {
   try {
     // @at registrar:registering.making registrar:registering.makingList
@@ -8,7 +10,7 @@ async function register() {
     if (error.name === 'NodeExists') {
       // @at registrar:registering.looking registrar:registering.waiting
       await whenGone(path, register);
-    } else if (error.name === 'ConnectionLoss') {
+    } else if (retriable.includes(error.name)) {
       await register();
     } else {
       throw error;

@@ -3,13 +3,15 @@ import type { Printed } from '../../kit/code/listing.ts';
 
 export const everySession: Printed<'taken'> = {
   lines: [
+    {"text":"const retriable = ['ConnectionLoss', 'SessionExpired'];"},
+    {"text":""},
     {"text":"async function register() {"},
     {"text":"  try {"},
     {"text":"    await zk.create(path, '', { mode: 'ephemeral' });","at":["registrar:registering.making","registrar:registering.makingList"]},
     {"text":"  } catch (error) {"},
     {"text":"    if (error.name === 'NodeExists') {"},
     {"text":"      console.log('Already registered');","name":"taken"},
-    {"text":"    } else if (error.name === 'ConnectionLoss') {"},
+    {"text":"    } else if (retriable.includes(error.name)) {"},
     {"text":"      await register();"},
     {"text":"    } else {"},
     {"text":"      throw error;"},
@@ -33,13 +35,15 @@ export const lookup: Printed = {
 
 export const once: Printed<'taken' | 'start'> = {
   lines: [
+    {"text":"const retriable = ['ConnectionLoss', 'SessionExpired'];"},
+    {"text":""},
     {"text":"async function register() {"},
     {"text":"  try {"},
     {"text":"    await zk.create(path, '', { mode: 'ephemeral' });","at":["registrar:registering.making","registrar:registering.makingList"]},
     {"text":"  } catch (error) {"},
     {"text":"    if (error.name === 'NodeExists') {"},
     {"text":"      console.log('Already registered');","name":"taken"},
-    {"text":"    } else if (error.name === 'ConnectionLoss') {"},
+    {"text":"    } else if (retriable.includes(error.name)) {"},
     {"text":"      await register();"},
     {"text":"    } else {"},
     {"text":"      throw error;"},
@@ -53,13 +57,15 @@ export const once: Printed<'taken' | 'start'> = {
 
 export const ownEntry: Printed = {
   lines: [
+    {"text":"const retriable = ['ConnectionLoss', 'SessionExpired'];"},
+    {"text":""},
     {"text":"async function register() {"},
     {"text":"  try {"},
     {"text":"    await zk.create(path, '', { mode: 'ephemeral' });","at":["registrar:registering.making","registrar:registering.makingList"]},
     {"text":"  } catch (error) {"},
     {"text":"    if (error.name === 'NodeExists') {"},
     {"text":"      await whenGone(path, register);","at":["registrar:registering.looking","registrar:registering.waiting"]},
-    {"text":"    } else if (error.name === 'ConnectionLoss') {"},
+    {"text":"    } else if (retriable.includes(error.name)) {"},
     {"text":"      await register();"},
     {"text":"    } else {"},
     {"text":"      throw error;"},
@@ -74,6 +80,8 @@ export const ownEntry: Printed = {
 
 export const replacingEverySession: Printed = {
   lines: [
+    {"text":"const retriable = ['ConnectionLoss', 'SessionExpired'];"},
+    {"text":""},
     {"text":"async function register() {"},
     {"text":"  try {"},
     {"text":"    await zk.create(path, '', { mode: 'ephemeral' });","at":["registrar:registering.making","registrar:registering.makingList"]},
@@ -81,7 +89,7 @@ export const replacingEverySession: Printed = {
     {"text":"    if (error.name === 'NodeExists') {"},
     {"text":"      await zk.delete(path);","at":["registrar:registering.deleting"]},
     {"text":"      await register();"},
-    {"text":"    } else if (error.name === 'ConnectionLoss') {"},
+    {"text":"    } else if (retriable.includes(error.name)) {"},
     {"text":"      await register();"},
     {"text":"    } else {"},
     {"text":"      throw error;"},
@@ -96,6 +104,8 @@ export const replacingEverySession: Printed = {
 
 export const replacing: Printed<'start'> = {
   lines: [
+    {"text":"const retriable = ['ConnectionLoss', 'SessionExpired'];"},
+    {"text":""},
     {"text":"async function register() {"},
     {"text":"  try {"},
     {"text":"    await zk.create(path, '', { mode: 'ephemeral' });","at":["registrar:registering.making","registrar:registering.makingList"]},
@@ -103,7 +113,7 @@ export const replacing: Printed<'start'> = {
     {"text":"    if (error.name === 'NodeExists') {"},
     {"text":"      await zk.delete(path);","at":["registrar:registering.deleting"]},
     {"text":"      await register();"},
-    {"text":"    } else if (error.name === 'ConnectionLoss') {"},
+    {"text":"    } else if (retriable.includes(error.name)) {"},
     {"text":"      await register();"},
     {"text":"    } else {"},
     {"text":"      throw error;"},

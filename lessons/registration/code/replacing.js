@@ -1,5 +1,7 @@
 import { path, zk } from './app.js';
 
+const retriable = ['ConnectionLoss', 'SessionExpired'];
+
 async function register() {
   try {
     // @at registrar:registering.making registrar:registering.makingList
@@ -9,7 +11,7 @@ async function register() {
       // @at registrar:registering.deleting
       await zk.delete(path);
       await register();
-    } else if (error.name === 'ConnectionLoss') {
+    } else if (retriable.includes(error.name)) {
       await register();
     } else {
       throw error;

@@ -163,10 +163,10 @@ test('a watch is no way on from the end of its session until it is set again', (
 });
 
 test.each([
-  ['lock-recipe', 'as-written', 'if ((prev = await ahead(me)))', 'znode ahead deleted'],
+  ['lock-recipe', 'as-written', 'if ((prev = await ahead(me))) {', 'znode ahead deleted'],
   ['two-holders', 'as-written', 'await report.write(text);', ''],
   ['lost-watch', 'as-written', 'await refresh();', '~watch fires'],
-  ['lost-watch', 'only-watches', "zk.exists('/price', refresh)", 'request ends'],
+  ['lost-watch', 'only-watches', "zk.on('expired', () => zk.exists('/price', refresh));", 'request ends'],
   ['orphan-lock', 'as-written', 'console.warn(error);', 'delete works or fails'],
   ['registration', 'as-written', "console.log('Already registered');", 'gets NodeExists'],
   ['did-it-happen', 'as-written', 'await bank.charge(order);', 'time to retry'],
