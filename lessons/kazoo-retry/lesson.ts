@@ -11,6 +11,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import { lesson } from '../kit/lesson.ts';
 import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events.ts';
 import { callsAndCustomers, getsThePage, inTime, luckyCall, workIsDone } from './checks.ts';
+import { code } from './code/index.ts';
 import { earlier } from './earlier/edition.ts';
 import { lanes, shop, storyLanes } from './lanes.ts';
 import { patient, read, withDeadline } from './layers.ts';
@@ -100,6 +101,7 @@ export default lesson({
   question: 'My deadline is 0.5 s. What decides when the call returns?',
   path: 'Overload',
   minutes: 10,
+  code,
   knobs,
   cast: shopOrPool(shopping(withDeadline()), pool()),
   ensemble: ({ workers }) => (workers > 0 ? slowLists : {}),

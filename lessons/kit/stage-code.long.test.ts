@@ -39,7 +39,7 @@ test.each([
   ['lost-watch/also-reads', []],
   ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
   ['did-it-happen/once', []],
-  ['kazoo-retry', ['ana: try: return zk.get_children("/") no timeout']],
+  ['kazoo-retry', ['ana: return zk.get_children("/") no timeout']],
   ['kazoo-retry/each', []],
   ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
   ['idempotency/lock', []],
@@ -50,8 +50,8 @@ test.each([
   ['runs-twice/corrected', []],
   ['orphan-lock', ["bo: console.warn(error); // It's ephemeral anyway. assumes it’s gone"]],
   ['orphan-lock/corrected', []],
-  ['timing-not-load/local', ['callers: await semaphoreOfThisProcess(5); counts one process']],
-  ['retry-storm', ['app', 'framework'].map((id) => `${id}: for n in range(3): retries the retries`)],
+  ['timing-not-load/local', ['callers: const permit = await semaphoreOfThisProcess(5); counts one process']],
+  ['retry-storm', ['app', 'framework'].map((id) => `${id}: for (let attempt = 1; ; attempt++) { retries the retries`)],
 ])('%s blames %j', (name, expected) => {
   const blamed = listingsOf(stageNamed(name)).flatMap(([id, { lines, blame }]) =>
     blame ? [`${id}: ${lines[blame.line]!.text.trim()} ${blame.note}`] : [],
@@ -138,7 +138,7 @@ describe('a card', () => {
 test('a caller that gives up still releases its permit', () => {
   const { listing } = stageNamed('timing-not-load/local-three-tries').boxes.find((box) => box.kind === 'crowd')!;
   expect(listing.lines.map(({ text }) => text).join(' ')).toMatch(
-    /semaphore.* try \{.* throw .*\} finally \{.*release/,
+    /semaphore.* try \{.*callModel.*\} finally \{.*release.*function callModel.* throw /,
   );
 });
 

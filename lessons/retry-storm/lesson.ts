@@ -7,6 +7,7 @@ import { behindRetries, type Retries } from '../../core/simulator/cast/retries.t
 import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';
+import { code } from './code/index.ts';
 import { load, slowness } from './lanes.ts';
 import { numbers, tallyOf } from './numbers.ts';
 import {
@@ -74,6 +75,7 @@ export default lesson({
   question: 'The model is briefly slow. When does the app recover?',
   path: 'Overload',
   minutes: 11,
+  code,
   knobs,
   cast: asking(),
   starts: { ana: 1000 },

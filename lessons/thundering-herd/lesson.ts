@@ -29,6 +29,7 @@ import {
   neighbours,
   taskClaims,
 } from './checks.ts';
+import { code } from './code/index.ts';
 import { earlier } from './earlier/edition.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 import { firstInLine, load, responseTime, shopFront, waitingTask, workers } from './lanes.ts';
@@ -46,6 +47,7 @@ export default lesson({
   minutes: 10,
   // A real server's capacity can't be set.
   vantage: 'omniscient',
+  code,
   knobs: {
     poolSize: count('Workers', 24, { min: 2, max: 30 }, 'workers'),
     longTasks: count('Tasks left', 8, { min: 0, max: 30 }, 'tasks'),

@@ -1,0 +1,22 @@
+from itertools import count
+from time import sleep, time
+
+from app import backoff, zk
+from kazoo.exceptions import ConnectionLoss
+from kazoo.exceptions import SessionExpiredError
+
+
+def read_list():  # KazooRetry, written out
+    # @name deadline
+    deadline = time() + 0.5
+    for attempt in count(1):
+        try:
+            # @at kazooRetry:trying @name read
+            return zk.get_children("/")
+        except (ConnectionLoss, SessionExpiredError):
+            # @at kazooRetry:drawing
+            pause = backoff(attempt)
+            if time() + pause >= deadline:
+                raise
+            # @at kazooRetry:sleeping
+            sleep(pause)

@@ -1,0 +1,19 @@
+import { framework, sleep } from './app.js';
+
+export async function answer(question) {
+  // @name loop
+  for (let attempt = 1; ; attempt++) {
+    try {
+      // @at retry:trying
+      return await framework.run(question);
+    } catch (error) {
+      // @name limit
+      if (attempt === 3) {
+        // @at retry:idle @name giveUp
+        throw error;
+      }
+      // @at retry:drawing retry:waiting @name sleep
+      await sleep(1000 * 2 ** (attempt - 1));
+    }
+  }
+}

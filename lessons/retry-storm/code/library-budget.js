@@ -1,0 +1,35 @@
+import {
+  budget,
+  MODEL_URL,
+  readAnswer,
+  sleep,
+} from './app.js';
+
+export async function complete(question) {
+  budget.earn(1); // credit
+  // @name loop
+  for (let attempt = 1; ; attempt++) {
+    if (attempt > 1) {
+      // @at retry:idle @name spend
+      budget.spendOrThrow(10); // credits
+    }
+    try {
+      // @at retry:trying
+      const response = await fetch(MODEL_URL, {
+        method: 'POST',
+        body: question,
+        // @name timeout
+        signal: AbortSignal.timeout(1000),
+      });
+      return await readAnswer(response);
+    } catch (error) {
+      // @name limit
+      if (attempt === 3) {
+        // @at retry:idle @name giveUp
+        throw error;
+      }
+      // @at retry:drawing retry:waiting @name sleep
+      await sleep(1000 * 2 ** (attempt - 1));
+    }
+  }
+}

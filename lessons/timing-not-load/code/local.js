@@ -1,0 +1,11 @@
+import { semaphoreOfThisProcess } from './app.js';
+import { callModel } from './tries.js';
+
+// @at caller:waiting @name gate
+const permit = await semaphoreOfThisProcess(5);
+try {
+  await callModel();
+} finally {
+  // @at caller:leaving
+  await permit.release();
+}

@@ -1,0 +1,3 @@
+import { callModel } from './tries.js';
+
+await callModel(); // Nothing limits the calls.
