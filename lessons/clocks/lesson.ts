@@ -16,6 +16,7 @@ import { luck } from '../kit/outcome/work.ts';
 import { emits, enters, hears, last, withKnobs } from '../kit/story/events.ts';
 import { parcel, saved, stampedValue } from './lanes.ts';
 import { lastWriteKept, replacedBy, ships, parcelFate, lastWrite, store, warehouse } from './checks.ts';
+import { code } from './code/index.ts';
 import { fastClock, longWait, longWaitMs } from './costs.ts';
 import { earlierOf } from './earlier/edition.ts';
 import { anaWritesAtMs, byLooking, type Edits, onThePhone, skewMs } from './edits.ts';
@@ -127,6 +128,7 @@ const today = lesson({
   cast: servers('wall'),
   script: (knobs) => [...earlier('ana', knobs.anasWrites), ...earlier('bo', knobs.bosWrites), ...edits(knobs)],
   axisMs: 12_000,
+  code,
   scene: {
     writes: { ana: '21 Elm St', bo: '12 Elm St' },
     drawing: { name: 'two-replicas' },

@@ -81,7 +81,7 @@ test.each([
   ['idempotency/claim', ['if (!await store.claim(key, 5000)) return;', 'await store.set(key);']],
   [
     'partial-failure/corrected',
-    ['taken.pop(order, 0)', 'undone.add(order)', 'if order in undone: refuse()', 'taken[order] = 1  # who has it'],
+    ['id', 'if (db.taken.delete(id)) {', 'db.undone.add(id);', '|| db.undone.has(id)', 'db.taken.add(id);'],
   ],
 ])('%s changes %j', (name, expected) => {
   const lines = listingsOf(stageNamed(name)).flatMap(([, listing]) => listing.lines);

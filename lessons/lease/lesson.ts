@@ -14,6 +14,7 @@ import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { luck } from '../kit/outcome/work.ts';
 import { careful, naive, replicated, workers } from './cast.ts';
 import { everyHolderWrites, fewRounds, longWait, longWaitMs, manyRounds, whyLucky } from './checks.ts';
+import { code } from './code/index.ts';
 import { rounds } from './lanes.ts';
 import {
   boWaitMs,
@@ -58,6 +59,7 @@ export default lesson({
     ...freeze(7500, frozenMs),
   ],
   endMs: 30_000,
+  code,
   scene: {
     code: ['ana'],
     cluster: 'node',

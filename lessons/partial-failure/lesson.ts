@@ -8,6 +8,7 @@ import { type Lesson, lesson } from '../kit/lesson.ts';
 import { actorsIn } from '../kit/run.ts';
 import { enters, type Event, hears, last, withKnobs } from '../kit/story/events.ts';
 import { bookIsSold, bookLost, booksAddUp, delivered, oversold, lastBook, luckyGuess } from './checks.ts';
+import { code } from './code/index.ts';
 import { earlier } from './earlier/edition.ts';
 import { order, stock } from './lanes.ts';
 
@@ -63,6 +64,7 @@ const partialFailure: Lesson = lesson({
   question: 'Her card is declined, so the last book goes back. How many can buy it?',
   path: 'Agreement and time',
   minutes: 10,
+  code,
   scene: { drawing: { name: 'ledger', options: { layout: 'stock', price: 20, names: { bank: 'The bank' } } } },
   vantage: 'omniscient',
   knobs,

@@ -34,7 +34,7 @@ test.each([
 test('the stage shows what Ana and Bo were told, and what each server really holds', () => {
   const stage = stageFor(lesson, runOf(lesson, 'as-written', 7, { readsAtMs: 2100 }));
   const [ana, first, second, third, bo] = describeStage(stage, stage.steps.at(-1)!);
-  expect(ana).toMatch(/answers: OK, lost, lost; heard “failed”.*Line 5 is at fault/);
+  expect(ana).toMatch(/answers: OK, lost, lost; heard “failed”.*Line 7 is at fault/);
   expect([first, second, third]).toEqual(['Server 1: $0.', 'Server 2: $20.', 'Server 3: $20.']);
   expect(bo).toContain('answers: $0, $20, $20; saw $20');
 });

@@ -10,6 +10,7 @@ import { answer, serverLanesIn } from '../kit/quorum/lanes.ts';
 import { hears, last, type Match } from '../kit/story/events.ts';
 import { doneIf } from '../kit/outcome/work.ts';
 import { answerIn, currency, failedIsUnseen, keptBy, paymentSeen, reader, readingIn } from './checks.ts';
+import { code } from './code/index.ts';
 import { earlier } from './earlier/edition.ts';
 import { reading } from './lanes.ts';
 import { confirms, lostMessages, okLost, refuses, remediesWith, writeKnobs, writesAtMs, writing } from './writing.ts';
@@ -56,6 +57,7 @@ export default lesson({
   starts: ({ readsAtMs }) => ({ ana: writesAtMs, bo: readsAtMs }),
   endMs: 8000,
   axisMs: 2500,
+  code,
   scene: { code: ['ana'] },
   events: {
     written: last(stores('20')),

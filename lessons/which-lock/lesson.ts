@@ -14,6 +14,7 @@ import {
   everyReportWritten,
   whyLucky,
 } from './checks.ts';
+import { code } from './code/index.ts';
 import { anasLastWrite, historiesOf, isTakenAway, servicesWhere, workTimesOut } from './history.ts';
 import { ana, anaUnderStage, bo, crashedServers, lockLane } from './lanes.ts';
 
@@ -35,6 +36,7 @@ export default lesson({
   faults: (knobs) => chosenFault(knobs).faults,
   endMs: 75_000,
   names: { resource: 'the report' },
+  code,
   scene: { drawing: { name: 'lock-board' }, code: ['ana'] },
   events: {
     ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, emits(`bo/${id}/lock`, 'held')])),

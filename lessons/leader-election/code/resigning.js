@@ -1,0 +1,19 @@
+import {
+  resignation,
+  sendNextPrice,
+  sleep,
+  zk,
+} from './app.js';
+
+// @at election:standing election:withdrawing election:doubtful @name lead
+await zk.lead('/leader', async () => {
+  // @at election:leading @name loop
+  while (true) {
+    // @name send
+    sendNextPrice();
+    // Throws when we are told to resign.
+    // @at orders:ordering @name sleep
+    await sleep(2500, { signal: resignation });
+  }
+  // @at election:leaving
+});

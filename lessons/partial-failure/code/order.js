@@ -1,0 +1,21 @@
+import {
+  bank,
+  isDeclined,
+  isTakeTimeout,
+  order,
+  retry,
+  stock,
+} from './app.js';
+
+try {
+  // @at order:taking @name take
+  await stock.take(order.id, { timeoutMs: 2500 });
+  // @at order:paying
+  await bank.charge(order);
+} catch (error) {
+  if (isDeclined(error) || isTakeTimeout(error)) {
+    // @at order:undoing
+    await retry(() => stock.undo(order.id));
+  }
+  throw error;
+}

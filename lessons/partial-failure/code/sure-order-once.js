@@ -1,0 +1,14 @@
+import { bank, isDeclined, order, stock } from './app.js';
+
+try {
+  // @at order:taking @name take
+  await stock.take(order.id, { timeoutMs: 2500 });
+  // @at order:paying
+  await bank.charge(order);
+} catch (error) {
+  if (isDeclined(error)) {
+    // @at order:undoing
+    await stock.undo(order.id);
+  }
+  throw error;
+}

@@ -1,0 +1,20 @@
+import {
+  bank,
+  isDeclined,
+  order,
+  retry,
+  stock,
+} from './app.js';
+
+try {
+  // @at order:taking @name take
+  await stock.take(order.id, { timeoutMs: 2500 });
+  // @at order:paying
+  await bank.charge(order);
+} catch (error) {
+  if (isDeclined(error)) {
+    // @at order:undoing
+    await retry(() => stock.undo(order.id));
+  }
+  throw error;
+}
