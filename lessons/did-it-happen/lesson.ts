@@ -24,6 +24,7 @@ import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { emits, enters, hears, last } from '../kit/story/events.ts';
 import { chargeCount } from '../kit/outcome/calls.ts';
 import { doneIf } from '../kit/outcome/work.ts';
+import { code } from './code/index.ts';
 
 const knobs = {
   network: choice('On the network', ['nothing lost', 'request lost', 'answer lost']),
@@ -141,8 +142,8 @@ export default lesson({
   topic: 'Timeouts',
   question: 'The payment call timed out. Did it happen?',
   path: 'Agreement and time',
-  language: 'javascript',
   minutes: 10,
+  code,
   scene: { drawing: { name: 'ledger', options: { layout: 'tries', price, names: { customer: 'Ana' } } } },
   vantage: 'omniscient',
   knobs,

@@ -18,6 +18,7 @@ import { lesson } from '../kit/lesson.ts';
 import { citedBy, hears, last, emits, type Match } from '../kit/story/events.ts';
 import { chargeCount } from '../kit/outcome/calls.ts';
 import { extraShipments, ordersIn, shipsOnce, isErrorSaved, lostParcel, shipsEveryOrder } from './checks.ts';
+import { code } from './code/index.ts';
 import { gap, oneRequest, storedKey } from './lanes.ts';
 
 const knobs = {
@@ -95,8 +96,8 @@ export default lesson({
   topic: 'Idempotency keys',
   question: 'Same key, three requests at once. How many charges?',
   path: 'Agreement and time',
-  language: 'javascript',
   minutes: 12,
+  code,
   scene: {
     wires: servers.map((server) => [server, 'bank']),
     drawing: { name: 'ledger', options: { layout: 'keys', price, names: { customer: 'Ana', store: 'The key store' } } },

@@ -38,15 +38,15 @@ test.each([
   // She uses an old price only while she is cut off.
   ['lost-watch/also-reads', []],
   ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
-  ['did-it-happen/once', []],
+  ['did-it-happen/once', ["shop: return 'failed'; only a guess"]],
   ['kazoo-retry', ['ana: return zk.get_children("/") no timeout']],
   ['kazoo-retry/each', []],
-  ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
+  ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) { assumes I’m alone`)],
   ['idempotency/lock', []],
-  ['idempotency/stored-failure', ['shop-1: } finally { await store.set(key); } stores a timeout, too']],
+  ['idempotency/stored-failure', ["shop-1: await store.set(key, 'done'); stores a timeout, too"]],
   ['timing-not-load', ["callers: await rateLimit('300 a minute'); assumes a free slot"]],
   ['timing-not-load/spread', []],
-  ['runs-twice', ['bo: await bill(c); assumes I’m first']],
+  ['runs-twice', ['bo: await bill(customer); assumes I’m first']],
   ['runs-twice/corrected', []],
   ['orphan-lock', ["bo: console.warn(error); // It's ephemeral anyway. assumes it’s gone"]],
   ['orphan-lock/corrected', []],
@@ -75,10 +75,20 @@ test.each([
   ],
   ['lost-watch/corrected', ["zk.on('expired', refresh);"]],
   ['lost-watch/also-reads', ["zk.on('expired', refresh);"]],
-  ['did-it-happen/pending', ['const key = order.id;', '{ key }', 'pending', 'if (!claim(key)) return result(key);']],
+  [
+    'did-it-happen/pending',
+    [
+      '{ key: order.id }',
+      'pending',
+      'export function charge(order, { key }) {',
+      'if (!charges.has(key)) {',
+      'charges.set(key, debit(order));',
+      'return charges.get(key);',
+    ],
+  ],
   ['two-holders/long-session', ['40']],
   ['did-it-happen/patient', ['10']],
-  ['idempotency/claim', ['if (!await store.claim(key, 5000)) return;', 'await store.set(key);']],
+  ['idempotency/claim', ['if (!(await store.claim(key, 5000))) {']],
   [
     'partial-failure/corrected',
     ['id', 'if (db.taken.delete(id)) {', 'db.undone.add(id);', '|| db.undone.has(id)', 'db.taken.add(id);'],
@@ -147,6 +157,12 @@ test('a crowd has as many green dots as the model has slots, and ends past its l
   const tones = places.map((track) => valueAt(track, instantAt(700))!.tone);
   expect(tones.filter((tone) => tone === 'holds')).toHaveLength(5);
   expect(new Set(places.map((track) => track.at(-1)![2].line))).toEqual(new Set([listing.lines.length]));
+});
+
+test('a breaker’s listing has the open time of its run, and says so if that time grows', () => {
+  const shown = (name: string) => card(stageNamed(name), 'breaker').listing.lines.map(({ text }) => text.trim());
+  expect(shown('circuit-breaker')).toContain('circuit.openFor(30_000);');
+  expect(shown('circuit-breaker/recovery')).toContain('openForMs: { firstMs: 5000, factor: 2, maxMs: 10_000 },');
 });
 
 test('a shop whose rival has died isn’t blamed for a race', () => {

@@ -10,6 +10,7 @@ import { keyedBank, lastChargeCall, timesCharged, chargesFor } from '../kit/exer
 
 const customers = ['cust-1', 'cust-2', 'cust-3', 'cust-4'];
 const nights = ['2026-03-01', '2026-03-02'] as const;
+const nightOf = (replica: string) => nights[replica === 'cleo' ? 1 : 0];
 const nightNames = ['tonight', 'tomorrow'];
 const bills = nights.flatMap((date, night) =>
   customers.map((customer) => ({ customer, night, id: `${customer} on ${date}` })),
@@ -19,9 +20,9 @@ const hourMs = 3_600_000;
 
 const underLock = (body: string) => `const lock = await zk.lock('/billing');\n${body}\nawait lock.release();`;
 const billAll = 'for (const customer of customers)\n  await bill(customer);';
-const leaveNote = 'await zk.create(`/billed-${today}`);';
+const leaveNote = 'await zk.create(`/billed-${runDate}`);';
 const unlessNoted = (body: string) =>
-  underLock(`if (!(await zk.exists(\`/billed-\${today}\`))) {\n${body.replace(/^/gm, '  ')}\n}`);
+  underLock(`if (!(await zk.exists(\`/billed-\${runDate}\`))) {\n${body.replace(/^/gm, '  ')}\n}`);
 
 /** Hours pass by setting a process's clock ahead, which keeps the runs short. Cleo runs the second night. */
 const usual = { starts: { ana: 200, bo: 500, cleo: 40_000 }, dueMs: 70_000, boAheadMs: 0 };
@@ -37,7 +38,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   titles: { code: 'What Ana and Bo run tonight, and Cleo tomorrow' },
   start: { code: underLock(billAll) },
   calls: [
-    ['customers, today', 'a list of ids, and the date as text'],
+    ['customers, runDate', 'a list of ids, and the date that this run was scheduled for'],
     ['await bill(customer)', 'sends a bill'],
     ['await bill(customer, { key })', 'sends only one bill for each key'],
     ['await zk.lock(path)', 'waits for the lock, and returns it'],
@@ -47,7 +48,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   edits: [
     {
       label: 'Give each bill a key',
-      source: { code: underLock(billAll.replace('(customer)', '(customer,\n    { key: today + customer })')) },
+      source: { code: underLock(billAll.replace('(customer)', '(customer,\n    { key: runDate + customer })')) },
       why: 'The job may still run twice, but it is idempotent: a repeated bill has no effect.',
       holds: true,
     },
@@ -65,7 +66,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   hints: [
     'A replica can die between a bill and any note about it. Can you make a second run harmless instead?',
     'The key must be the same on both replicas, and different for each customer and each night.',
-    'Pass { key: today + customer } to bill.',
+    'Pass { key: runDate + customer } to bill.',
   ],
   notTried: 'lost messages, both replicas dying, or a job that runs past midnight',
   scenes: {
@@ -80,7 +81,8 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   settings: ({ boAheadMs }, name) => ({
     zk: {},
     services: ['bill', 'tryLock'],
-    values: { customers, today: nights[name === 'cleo' ? 1 : 0] },
+    // `bill` names a bill by `today`, and stored drafts use that value too.
+    values: { customers, runDate: nightOf(name), today: nightOf(name) },
     clockAheadMs: { bo: boAheadMs, cleo: 24 * hourMs }[name],
   }),
   surroundings: keyedBank,

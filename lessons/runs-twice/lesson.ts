@@ -16,6 +16,7 @@ import { lesson } from '../kit/lesson.ts';
 import { emits, enters, last } from '../kit/story/events.ts';
 import { luck } from '../kit/outcome/work.ts';
 import { customers, nobodyLeftOut, nobodyTwice, billedTwice, leftOut, whyLucky } from './checks.ts';
+import { code } from './code/index.ts';
 import { billed, note, replica } from './lanes.ts';
 
 const [path, notePath] = ['/billing-lock', '/billed-03-01'];
@@ -72,8 +73,8 @@ export default lesson({
   topic: 'Scheduled jobs',
   question: 'Two replicas, one lock, one nightly job. How often does it run?',
   path: 'Locks and sessions',
-  language: 'javascript',
   minutes: 10,
+  code,
   scene: { sessions: [], drawing: { name: 'tickets' } },
   knobs: {
     lateMs: ms('Bo starts later by', 300, { min: 0, max: 60_000, step: 100 }),
