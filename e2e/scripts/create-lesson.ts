@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeText } from '../../core/text/decode.ts';
+import { printListings } from '../../lessons/kit/fixtures/listings/print.ts';
 import { writeFormatted } from './write-formatted.ts';
 
 const usage = 'Usage: npm run new-lesson ID "Question"';
@@ -26,9 +27,11 @@ export function createLesson(root: string, id: string, question: string): void {
   const read = (file: string) => decodeText(readFileSync(join(root, 'lessons', file)));
   const title = id.charAt(0).toUpperCase() + id.slice(1).replaceAll('-', ' ');
   const values: Record<string, string> = { template: id, TITLE: title, QUESTION: question.trim() };
-  const lesson = read('kit/fixtures/template/lesson.ts')
-    .replaceAll("from '../../", "from '")
-    .replace(/'(template|TITLE|QUESTION)'/g, (_, key: string) => JSON.stringify(values[key]));
+  // The template is two folders deeper than a lesson.
+  const moved = (file: string) => read(`kit/fixtures/template/${file}`).replaceAll("from '../../", "from '");
+  const lesson = moved('lesson.ts').replace(/'(template|TITLE|QUESTION)'/g, (_, key: string) =>
+    JSON.stringify(values[key]),
+  );
   const story = read('kit/fixtures/template/story.md').replace('QUESTION', () => question.trim());
   // A one-word id could be a keyword, such as `switch`.
   const name = id.includes('-') ? id.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()) : `${id}Lesson`;
@@ -36,7 +39,10 @@ export function createLesson(root: string, id: string, question: string): void {
     .replace('\n\n', `\nimport ${name} from './${id}/lesson.ts';\n\n`)
     .replace(/\];\s*$/, `  ${name},\n];\n`);
 
-  mkdirSync(folder);
+  for (const part of ['code', 'fixtures']) mkdirSync(join(folder, part), { recursive: true });
+  for (const file of ['code/app.d.ts', 'code/index.ts', 'code/shop.js', 'fixtures/stubs.ts'])
+    writeFileSync(join(folder, file), moved(file));
+  printListings(folder);
   writeFileSync(join(folder, 'story.md'), story);
   writeFormatted(join(folder, 'lesson.ts'), lesson);
   writeFormatted(join(root, 'lessons/index.ts'), index);

@@ -8,4 +8,4 @@ import { join } from 'node:path';
 import { printListings } from '../../lessons/kit/fixtures/listings/print.ts';
 
 const lessons = join(import.meta.dirname, '../../lessons');
-for (const id of readdirSync(lessons)) printListings(join(lessons, id));
+for (const id of [...readdirSync(lessons), 'kit/fixtures/template']) printListings(join(lessons, id));

@@ -7,7 +7,7 @@ import { listing } from './listing.ts';
 
 const lessons = join(import.meta.dirname, '../..');
 
-test.each(globSync('*/code/index.ts', { cwd: lessons }).map(dirname))(
+test.each(globSync('**/code/index.ts', { cwd: lessons }).map(dirname))(
   '%s is printed as it is written (else: npm run listings)',
   (folder) => {
     expect(readFileSync(join(lessons, folder, 'printed.ts'), 'utf8')).toBe(printedModule(join(lessons, folder)));
