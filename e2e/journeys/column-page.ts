@@ -92,7 +92,10 @@ export function untilAtRest(figure: Locator): Promise<void> {
  * @param onRest is called at the start, and after every move.
  */
 export async function playFigure(figure: Locator, onRest = async (_stop: number) => {}): Promise<void> {
-  const showMe = figure.locator('.foot button:not(.gone)', { hasText: 'Show me' });
+  await untilAtRest(figure);
+  // In a lesson that is read all at once, the figure rests on its result.
+  await button(figure, 'Try it yourself').evaluateAll(([restart]: HTMLElement[]) => restart?.click());
+  const showMe = figure.locator('.foot button', { hasText: 'Show me' });
   // An exercise's “Show me” only fills in the editor.
   const isExercise = (await figure.locator('.exercise').count()) > 0;
   for (let stop = 0; ; stop++) {

@@ -1,6 +1,6 @@
 /** A lesson's figure, as a reader uses it: with the mouse, the keyboard and a finger. */
 import { expect, type Locator, test } from 'playwright/test';
-import { openFigure, sliderIn, verdictIn } from './column-page.ts';
+import { inEachUnit, openFigure, openWhole, sliderIn, untilAtRest, verdictIn } from './column-page.ts';
 import { useOurFonts, watchForTrouble } from './page.ts';
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -10,7 +10,7 @@ const button = (figure: Locator, name: string) => figure.getByRole('button', { n
 
 test.use({ viewport: { width: 1280, height: 800 } });
 
-test('a drag on the picture shows its result at once, and its release plays the run', async ({ page }) => {
+test('a drag on the picture shows its result at once, and its release plays the run before the verdict returns', async ({ page }) => {
   const trouble = watchForTrouble(page);
   const figure = await openFigure(page, 'lease.html#fixes?option=margin');
   await expect(figure.locator('.side ins')).toBeVisible();
@@ -20,7 +20,10 @@ test('a drag on the picture shows its result at once, and its release plays the 
   await expect(verdictIn(figure)).toContainText('overwrites Bo');
   await expect(player(figure)).toHaveAttribute('data-player', 'ended');
   await page.mouse.up();
-  await expect(button(figure, 'Pause')).toBeVisible();
+  await button(figure, 'Pause').click();
+  await expect(verdictIn(figure)).not.toContainText('overwrites Bo');
+  await figure.getByRole('slider', { name: /^Time/ }).press('End');
+  await expect(verdictIn(figure)).toContainText('overwrites Bo');
   await expect(figure.locator('.slider [data-mark=holds]').first()).toBeVisible();
   await expect(figure.locator('.slider [data-mark=harm]').first()).toBeVisible();
   expect(trouble).toEqual([]);
@@ -40,12 +43,24 @@ test.describe('with reduced motion', () => {
     await expect(verdictIn(figure)).toHaveText(sentence);
   });
 
-  test('a skipped question names its answer, and marks none as the reader’s', async ({ page }) => {
+  test('a skipped question marks its answer, and marks none as the reader’s', async ({ page }) => {
     const figure = await openFigure(page, 'lease.html#guess');
     await button(figure, 'Skip').click();
-    await expect(verdictIn(figure)).toContainText('The answer was');
-    await expect(figure.locator('.judged')).toHaveCount(0);
+    await expect(figure.getByRole('img', { name: 'Right:' })).toBeVisible();
+    await expect(figure.locator('.choice[aria-pressed=true]')).toHaveCount(0);
   });
+
+  for (const id of ['lease', 'how-retries-work'])
+    test(`read all at once, every figure of ${id} rests on its result`, async ({ page }) => {
+      await openWhole(page, id);
+      await inEachUnit(page, async (figure) => {
+        if ((await figure.locator('> .figure').count()) === 0) return;
+        await expect(figure).toHaveAttribute('data-done', 'true');
+        await untilAtRest(figure);
+        await expect(verdictIn(figure)).not.toBeEmpty();
+        await expect(figure.locator('.next .task')).toHaveCount(0);
+      });
+    });
 
   test('the reader freezes and wakes Ana on the picture, which finishes the figure', async ({ page }) => {
     const figure = await openFigure(page, 'lease.html#freeze');
@@ -69,7 +84,7 @@ test.describe('with reduced motion', () => {
   test.describe('on a phone', () => {
     test.use(phone);
 
-    test('a figure fits the screen, and neither a verdict nor its state machine moves the controls', async ({
+    test('a figure fits the screen, a verdict moves no control, and the state machine covers nothing', async ({
       page,
     }) => {
       const figure = await openFigure(page, 'lease.html#fixes');
@@ -82,10 +97,13 @@ test.describe('with reduced motion', () => {
       const before = await layout();
       await button(figure, 'Count from the request').tap();
       await expect(verdictIn(figure).locator('strong')).toBeVisible();
-      await expect(figure.locator('.excerpt ins').first()).toBeVisible();
-      await button(figure, 'State machine').tap();
-      await expect(figure.getByRole('region', { name: /^State machine/ })).toBeVisible();
+      await expect(figure.locator('.side ins').first()).toBeVisible();
       expect(await layout()).toEqual(before);
+      await button(figure, 'State machine').tap();
+      const machine = (await figure.getByRole('region', { name: /^State machine/ }).boundingBox())!;
+      const picture = (await figure.locator('.run-stage').boundingBox())!;
+      expect(machine.y).toBeGreaterThanOrEqual(picture.y + picture.height);
+      expect(machine.y + machine.height - picture.y).toBeLessThanOrEqual(phone.viewport.height);
     });
 
     test('a scroll that starts on the slider is a scroll', async ({ page, context }) => {

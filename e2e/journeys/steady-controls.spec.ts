@@ -43,7 +43,6 @@ async function watchControls(within: Locator): Promise<() => Promise<string[]>> 
 }
 
 async function movesInFigure(figure: Locator): Promise<string[]> {
-  await untilAtRest(figure);
   const moved = await watchControls(figure);
   const moves: string[] = [];
   await playFigure(figure, async () => void moves.push(...(await moved())));

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
   import type { Primer } from '../../lessons/kit/source/open/primer.ts';
-  import PrimerWords from '../pages/lesson/figure/PrimerWords.svelte';
+  import PrimerDeck from '../pages/lesson/figure/PrimerDeck.svelte';
   import { createAnswer } from '../player/answer.svelte.ts';
   import { BeatPlayer } from '../player/beat-player.svelte.ts';
   import type { BeatSource } from '../player/beat-source.ts';
@@ -69,7 +69,7 @@
     {#if words !== null && at === 0}{words}{:else}<b>{beat.heading}</b> <Prose html={beat.html} />{/if}
   </p>
   <div class="goal">
-    {#key player}<PrimerWords {beat} {player} isBrief />{/key}
+    <div><PrimerDeck {player} /></div>
     {#if isAsking || isUnderWay || !isDone}
       <button type="button" data-show-me onclick={() => player.showMe()}>
         {#if isAsking}Not sure{:else if isUnderWay}{player.state === 'paused' ? 'Continue' : 'Skip'}{:else}Show me{/if}
@@ -119,8 +119,7 @@
     line-height: 1.35;
     outline: 0;
   }
-  p,
-  .goal :global(p) {
+  p {
     margin: 0;
   }
   b {
@@ -135,16 +134,11 @@
     min-height: 64px;
     font-size: 0.94em;
   }
-  .goal :global(:is(.words, p)) {
-    align-items: center;
-    font-size: inherit;
-  }
-  /* The element's height is fixed, so the picture has the room that a longer verdict may need later. */
-  .goal :global(.room) {
+  /* The element's height is fixed, so the picture has the room that a question needs only for a while. */
+  .goal :global([inert]) {
     display: none;
   }
-  .goal > button,
-  .goal :global(.judged > button) {
+  .goal > button {
     min-height: 40px;
     border: 0;
     padding: 0 0 0 8px;

@@ -3,7 +3,12 @@
   import type { BeatPlayer } from './beat-player.svelte.ts';
   import Control from './Control.svelte';
 
-  const { player }: { player: BeatPlayer } = $props();
+  interface Props {
+    player: BeatPlayer;
+    /** The row stands apart from the stage, so the controls share all of its width. */
+    fills?: boolean;
+  }
+  const { player, fills = false }: Props = $props();
   const { controls } = $derived(player.status);
   /** Roughly how much room the full labels need, in pixels. Labels change with a press, and the layout must not. */
   const fullWidth = $derived(
@@ -11,7 +16,7 @@
   );
 </script>
 
-<div class="controls" class:many={fullWidth > 330} class:crowded={fullWidth > 740}>
+<div class="controls" class:fills class:many={fullWidth > 330} class:crowded={fullWidth > 740}>
   {#each [0, 1, 2] as side (side)}
     <div class="side">
       {#each controls.filter((control) => control.side === side) as control (control.id)}<Control
@@ -45,6 +50,18 @@
   }
   .side:empty {
     margin-inline: calc(var(--gap) / -2);
+  }
+  .fills .side {
+    display: contents;
+  }
+  .fills :global(:is(button, label, input)) {
+    flex: 1 1 auto;
+    height: 44px;
+  }
+  .fills :global(.button:not(.pointed)) {
+    border-color: var(--line);
+    background: var(--panel);
+    color: inherit;
   }
   .crowded :global(.long) {
     display: none;

@@ -4,6 +4,7 @@ import { takeOf, takeWords } from '../../lessons/kit/source/finished/take.ts';
 import { storyOf } from '../../lessons/kit/story/story-of.ts';
 import type { StagedBeat } from '../../lessons/kit/story/story.ts';
 import lesson from '../../lessons/two-holders/lesson.ts';
+import { speechOf } from '../pages/lesson/figure/figure-words.ts';
 import type { TakeSource } from '../run/takes.ts';
 import { carryInto } from './carry.ts';
 import { FigureSource } from './figure-source.ts';
@@ -37,6 +38,7 @@ press ana: Freeze Ana
 fault: freeze at 2 s for 22 s
 switch ana: Freeze Ana, Wake her
 wait: 1.9 s
+drag: length 0 s to 22 s by 0.5 s
 - goal harm: Lose Bo's work.
 - at fault-starts: She is frozen.
 - at 1 s after fault-starts: She still is.
@@ -54,6 +56,18 @@ carry: #length
 - if unfixed and harm: Lost.
 - if unfixed: Safe.
 - else: Frozen {fault-length}.
+:::
+
+::: your turn: Watch her freeze. {#opening}
+from: 1.5 s
+fault: freeze at 2 s for 20 s
+drag: length 2 s to 22 s by 5 s
+rest: late-write
+Ana is about to freeze.
+- goal not harm [2 s]: Save Bo's work.
+- at 10 s: She is frozen.
+- if harm: Lost.
+- else: Safe.
 :::
 
 ::: end: Fence. {#end}
@@ -79,17 +93,53 @@ async function compared(source: FigureSource): Promise<number[]> {
 
 const drag = (source: FigureSource, value: number, isReleased: boolean) =>
   source.press({ is: 'drag', value, isReleased });
+const wordsOf = (source: FigureSource, id: string) =>
+  speechOf(beatOf(id), { status: source.status(), frame: source.frame(true), isPlaying: false, isDone: false }).html;
 const sentence = (source: FigureSource) => source.status().sentences!.find(({ isCurrent }) => isCurrent)?.html;
 
-test('a drag shows its result at once, a release plays it, and the figure is done on its proof frame', async () => {
+test('a drag shows its result at once, and its release plays the run without giving the ending away', async () => {
   const source = await open('length');
+  source.setActive(true);
   await drag(source, 22_000, false);
   expect(source.status()).toMatchObject({ verdict: { html: 'Lost.' }, isDone: false });
   expect(await drag(source, 22_000, true)).toEqual({ type: 'started' });
   expect(source.frame(true)!.progress).toBe(0);
-  expect(source.status()).toMatchObject({ verdict: { html: 'Lost.' }, isDone: false });
+  expect(source.status()).toMatchObject({
+    verdict: undefined,
+    goals: [{ isMet: false }],
+    slider: { rails: [{ tries: [] }], plot: { current: undefined } },
+  });
   expect(source.skip()).toEqual({ type: 'finished' });
-  expect(source.status().isDone).toBe(true);
+  expect(source.status()).toMatchObject({ verdict: { html: 'Lost.' }, isDone: true });
+});
+
+test('a dragged run rests at its sentences only the first time', async () => {
+  const source = await open('length');
+  await drag(source, 22_000, true);
+  expect(source.advance(Infinity)).toMatchObject({ type: 'sentenceReached' });
+  await drag(source, 17_000, true);
+  expect(source.advance(Infinity)).toBeUndefined();
+});
+
+test('the opening sentence is left to be read, and goes when the fault begins', async () => {
+  const source = await open('opening');
+  expect(source.advance(50)).toMatchObject({ type: 'sentenceReached' });
+  expect(wordsOf(source, 'opening')).toBe('Ana is about to freeze.');
+  source.seek(4000);
+  expect(wordsOf(source, 'opening')).toMatch(/^At [\d.]+ s: Ana/);
+  source.seek(Infinity);
+  expect(wordsOf(source, 'opening')).toBe('Lost.');
+  source.seek(15_000);
+  expect(wordsOf(source, 'opening')).toBe('At 10 s: She is frozen.');
+  source.step(-1);
+  expect(wordsOf(source, 'opening')).toBe('She is frozen.');
+});
+
+test('the timeline opens on the ordinary part of its run, and has its whole axis from the fault on', async () => {
+  const source = await open('opening');
+  expect(source.frame(true)!.strip()!.strip).toMatchObject({ seenMs: 2000, period: { toMs: 4000 } });
+  source.seek(3000);
+  expect(source.frame(true)!.strip()!.strip.period.toMs).toBeGreaterThan(22_000);
 });
 
 test('the prompt goes while the reader’s own run plays, and comes back if that run misses the goal', async () => {
@@ -103,6 +153,7 @@ test('the prompt goes while the reader’s own run plays, and comes back if that
 test('a figure isn’t done while it shows a run that no goal asks for', async () => {
   const source = await open('length');
   await drag(source, 22_000, true);
+  source.skip();
   await drag(source, 2000, true);
   source.skip();
   expect(source.status()).toMatchObject({ isDone: false, prompt: 'Lose Bo’s work.' });
@@ -113,6 +164,7 @@ test('a figure isn’t done while it shows a run that no goal asks for', async (
 test('finding the failure colours and plots the whole slider, but only while the figure is active', async () => {
   const source = await open('length');
   await drag(source, 22_000, true);
+  source.skip();
   expect(await compared(source)).toEqual([22_000]);
   source.setActive(true);
   expect(await compared(source)).toEqual([2000, 7000, 12_000, 17_000, 22_000]);
@@ -152,7 +204,12 @@ test('a switch waits to be pressed, plays through the start of its fault, and wa
   expect(source.skip()).toEqual({ type: 'blocked' });
   expect(sentence(source)).toBe('She still is.');
   expect(source.status().prompt).toBe('Now press “Wake her”.');
+  expect(source.status().slider!.value).toBeCloseTo(source.frame(true)!.atMs - 1900, -2);
   await press();
+  source.seek(Infinity);
+  const { value } = source.status().slider!;
+  source.seek(5000);
+  expect(source.status().slider!.value).toBe(value);
   source.seek(Infinity);
   expect(source.status()).toMatchObject({ isDone: true, controls: [{ label: 'Start over' }] });
 });

@@ -14,7 +14,7 @@ import type { FaultTiming, ReaderPick, StagedBeat } from '../../lessons/kit/stor
 import type { TakeSource } from '../run/takes.ts';
 import type { BeatBookmark, BeatPress, BeatSource, BeatStatus } from './beat-source.ts';
 import { type ComparedTry, comparisonsFor, isSpoiler } from './comparisons.ts';
-import { isFaultActive, type ShownTake, type TakeReason } from './figure-state.ts';
+import { isFaultActive, openingEndOf, type ShownTake, type TakeReason } from './figure-state.ts';
 import { figureStatus, startOver } from './figure-status.ts';
 import { FinishedRun } from './finished-run.ts';
 import { LoadHistory } from './load-history.ts';
@@ -36,6 +36,8 @@ interface FigureOptions {
 /** On screen: the least time that a reader gets to start a fault, and the most that they wait for a verdict without sentences. */
 const timeToPressMs = 4000;
 const longestWaitMs = 7000;
+/** How long the clock rests on an opening sentence that the fault is about to end. */
+const openingMs = 2200;
 /** A run without sentences is stepped through in this many parts. */
 const partsOfRun = 10;
 
@@ -62,6 +64,9 @@ export class FigureSource implements BeatSource {
   #isDone = false;
   #isActive = false;
   #isConcluded = false;
+  #hasBegun = false;
+  /** Which sets of sentences the reader has been told. */
+  readonly #told = new Set<string>();
   readonly #history = new LoadHistory();
   readonly #isLinkInvalid: boolean;
   readonly #simulations = new SerialQueue();
@@ -98,6 +103,7 @@ export class FigureSource implements BeatSource {
 
   /** No run rests where its fault starts, which would make the reader's press seem to do nothing. */
   advance(screenMs: number): RunEvent | undefined {
+    if (this.#lingersOnOpening()) return { type: 'sentenceReached', readingMs: openingMs };
     const event = this.#play(screenMs * this.#rate);
     if (event?.type !== 'sentenceReached') return event;
     const shown = this.#shown!;
@@ -112,7 +118,7 @@ export class FigureSource implements BeatSource {
   }
 
   skip(): RunEvent {
-    return this.#restsAtSentences(this.#shown!) ? this.#play(Infinity)! : this.settle();
+    return this.#restsAtSentences(this.#shown!) && this.#shown!.reason !== 'replay' ? this.#play(Infinity)! : this.settle();
   }
 
   /** Goes from sentence to sentence, so that every step has something to say. */
@@ -141,7 +147,7 @@ export class FigureSource implements BeatSource {
   status(): BeatStatus {
     const shown = this.#shown;
     const state = { pick: this.#pick, reason: this.#reason, tries: this.#tries, shown };
-    const status = figureStatus(this.#beat, state, { hasActed: this.#hasActed, hasSought: this.#hasSought });
+    const status = figureStatus(this.#beat, state, this.#hasActed);
     this.#isDone ||= status.isDone;
     if (this.#isLinkInvalid && !this.#hasActed)
       status.prompt = 'This link has a choice or a value that this part doesn’t offer. Make your own.';
@@ -175,7 +181,7 @@ export class FigureSource implements BeatSource {
         return this.#try({ ...this.#pressedPick, value: script.values!.steps[press.index]!.value });
       case 'drag': {
         const pick = withDragged(script, this.#pressedPick, press.value);
-        return press.isReleased ? this.#replay(pick) : this.#load(pick, 'drag');
+        return this.#load(pick, press.isReleased ? 'replay' : 'drag');
       }
     }
   }
@@ -220,10 +226,17 @@ export class FigureSource implements BeatSource {
     return this.#judge<RunEvent>({ type: 'blocked' });
   }
 
-  /** Fixes are compared one after another, and a dragged run has shown its result already. */
+  #lingersOnOpening(): boolean {
+    const { html, script } = this.#beat;
+    const isFirst = !this.#hasBegun && !this.#hasActed && this.#shown!.run.frame(true).progress === 0;
+    this.#hasBegun = true;
+    return isFirst && Boolean(html) && timingOf(script, this.#pick) !== undefined;
+  }
+
+  /** Fixes are compared one after another, and a dragged run doesn't dwell on sentences that the reader knows. */
   #restsAtSentences(shown: ShownTake): boolean {
     const isCompared = this.#beat.kind === 'remedies' && !this.#beat.script.switch;
-    return !isCompared && shown.reason !== 'replay' && shown.take.stops.length > 0;
+    return !isCompared && !shown.isRetold && shown.take.stops.length > 0;
   }
 
   /** A run that has been seen comes back at once, so that the reader can flip between two. */
@@ -256,13 +269,6 @@ export class FigureSource implements BeatSource {
     if (!shown || !(isHeld || isWaiting(this.#beat.script, shown.pick))) return this.#load(pick, 'play');
     const isSame = isHeld && keyOfPick(this.#beat.script, pick) === keyOfPick(this.#beat.script, shown.pick);
     return this.#load(pick, 'play', Math.min(shown.run.atMs, isSame ? Infinity : (pick.timing?.fromMs ?? Infinity)));
-  }
-
-  async #replay(pick: ReaderPick): Promise<RunEvent | undefined> {
-    const event = await this.#load(pick, 'replay');
-    if (event?.type !== 'finished' || this.#shown?.pick !== this.#pick) return event;
-    this.#shown.run.restart();
-    return { type: 'started' };
   }
 
   /** A run of the reader's own stays, if it makes the point. The tries that they skipped still leave their marks. */
@@ -364,13 +370,20 @@ export class FigureSource implements BeatSource {
     // A run that just stops at its last sentence may go on in the next figure, so its timeline must not give that away.
     const isConcluded = kind === 'your-turn' || kind === 'remedies' || (script.rest ?? script.fault) !== undefined;
     const showsAftermath = isConcluded && take.verdict !== undefined;
-    const run = new FinishedRun({ ...take, showsAftermath, amendStrip: this.#history.amender() });
+    const opening = this.#hasActed ? undefined : openingEndOf(script, { take, pick });
+    const run = new FinishedRun({ ...take, showsAftermath, opening, amendStrip: this.#history.amender() });
     this.#startValue ??= take.value;
-    this.#shown = { take, run, pick, reason, sentencesSeen: 0, isJudged: false };
+    const sentences = take.stops.map(({ at }) => at).join();
+    const isRetold = reason === 'replay' && this.#told.has(sentences);
+    if (this.#hasActed && reason !== 'drag' && reason !== 'rest') this.#told.add(sentences);
+    // The handle's trail would give away how the run that is about to play ends.
+    const trail = reason === 'replay' ? findTry(script, this.#tries, pick) : undefined;
+    if (trail?.isTrail) this.#tries = this.#tries.filter((each) => each !== trail);
+    this.#shown = { take, run, pick, reason, isRetold, sentencesSeen: 0, isJudged: false };
     if (atMs !== undefined) run.seek(atMs);
     this.#rate = rateOf(this.#shown, this.#restsAtSentences(this.#shown));
     if (awaitsChoice(script, pick)) return { type: 'blocked' };
-    if (reason === 'play' || reason === 'hold') return this.#judge({ type: run.isAtEnd ? 'finished' : 'started' });
+    if (reason !== 'rest' && reason !== 'drag') return this.#judge({ type: run.isAtEnd ? 'finished' : 'started' });
     return take.verdict ? this.#judge(run.settle()) : { type: 'blocked' };
   }
 

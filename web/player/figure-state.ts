@@ -1,5 +1,6 @@
 /** Where a reader is in a lesson's figure. */
 import { timingOf } from '../../lessons/kit/source/finished/pick.ts';
+import type { RunMoment } from '../../lessons/kit/source/finished/picked-run.ts';
 import type { Take } from '../../lessons/kit/source/finished/take.ts';
 import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
 import type { FinishedRun } from './finished-run.ts';
@@ -16,6 +17,8 @@ export interface ShownTake {
   run: FinishedRun;
   pick: ReaderPick;
   reason: TakeReason;
+  /** It is played after a drag, and an earlier run had the same sentences. */
+  isRetold: boolean;
   /** They stay after a rewind. */
   sentencesSeen: number;
   /** Its proof frame has been reached. */
@@ -27,6 +30,13 @@ export interface FigureState {
   reason: TakeReason;
   tries: readonly ReaderTry[];
   shown: ShownTake | undefined;
+}
+
+/** @returns where a run stops being ordinary: where it waits for the reader, or else where its fault begins. */
+export function openingEndOf(script: BeatScript, { take, pick }: Pick<ShownTake, 'take' | 'pick'>): RunMoment | undefined {
+  const faultMs = timingOf(script, pick)?.fromMs;
+  if (faultMs === undefined) return take.pressAt ?? take.wait;
+  return take.pressAt ?? (faultMs > take.from.atMs ? { atMs: faultMs } : take.from);
 }
 
 /** Whether the switch would end the fault. */

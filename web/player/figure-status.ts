@@ -5,29 +5,23 @@ import { isTouched, isWaiting, openingPick } from '../../lessons/kit/source/fini
 import { gradeMarks } from '../../lessons/kit/story/grade-marks.ts';
 import type { BeatScript, ReaderPick, StagedBeat } from '../../lessons/kit/story/story.ts';
 import { type BeatStatus, boxOrWire, type ControlStatus, type OptionStatus } from './beat-source.ts';
-import { type FigureState, isFaultActive, type ShownTake } from './figure-state.ts';
+import { type FigureState, isFaultActive, openingEndOf, type ShownTake } from './figure-state.ts';
 import { amountText, sliderOf } from './slider-status.ts';
 import { awaitsChoice, findTry, foundFor, optionOf, type ReaderTry } from './tries.ts';
 
 /** The id of the control that undoes the reader's fault. */
 export const startOver = 'start-over';
 
-interface Reader {
-  /** They have changed the run. */
-  hasActed: boolean;
-  /** They have put the cursor where it is. */
-  hasSought: boolean;
-}
-
 /** Whether the run is one that the figure asks for. */
 function showsGoal({ take: { verdict } }: ShownTake): boolean {
   return verdict !== undefined && (verdict.goals.length === 0 || verdict.goals.includes(true));
 }
 
+/** @param hasActed the reader has changed the run. */
 export function figureStatus(
   beat: StagedBeat,
   state: FigureState = { pick: openingPick(beat), reason: 'rest', tries: [], shown: undefined },
-  { hasActed, hasSought }: Reader = { hasActed: false, hasSought: false },
+  hasActed = false,
 ): BeatStatus {
   const { script, kind } = beat;
   const { pick, reason, tries } = state;
@@ -42,8 +36,6 @@ export function figureStatus(
   const isSolved =
     tries.length > 0 && script.goals.every(({ moves }, at) => foundFor(script, tries, at) >= moves.length);
   const needsReader = script.goals.length > 0 || script.drag !== undefined;
-  // The verdict of a drag stays to be read while its run plays.
-  const showsVerdict = isJudged && (isAtEnd || (reason === 'replay' && !hasSought));
   // The options' results would otherwise flicker between two pictures of a drag.
   const judgedPick = reason === 'drag' && shown && shown.pick.option === pick.option ? shown.pick : pick;
   const status: BeatStatus = {
@@ -53,8 +45,9 @@ export function figureStatus(
     isDone: isSolved && isAtGoal && (hasActed || !needsReader),
     showsGoal: isAtGoal,
     isUnderWay: !waits && !isJudged && reason !== 'hold',
+    isPastOpening: shown !== undefined && shown.run.screenMsUntil(openingEndOf(script, shown) ?? shown.take.until) < 0,
     goals: goalsOf(script, state),
-    verdict: showsVerdict ? verdictOf(beat, state, shown, isSolved) : undefined,
+    verdict: isJudged && isAtEnd ? verdictOf(beat, state, shown, isSolved) : undefined,
     ...(shown && !awaitsChoice(script, pick) && wordsAt(shown)),
     controls: kind === 'ask' ? [] : controlsOf(script, state),
     options: isAsking ? [] : optionsOf(beat, tries, judgedPick),
@@ -89,7 +82,7 @@ function wordsAt({
   const current = take.stops[run.currentStop];
   const captions = currentCaptions(take.captions, (moment) => run.screenMsUntil(moment) <= 0);
   return {
-    sentences: take.stops.slice(0, sentencesSeen).map(({ html }, at) => ({ html, isCurrent: at === run.currentStop })),
+    sentences: take.stops.slice(0, sentencesSeen).map(({ html, atMs }, at) => ({ html, atMs, isCurrent: at === run.currentStop })),
     isAtSentence: current && run.screenMsUntil(current) === 0,
     captions: captions.map(({ box, html, mark }) => ({ box, html, mark })),
     look: run.isAtEnd ? undefined : current?.look,

@@ -14,7 +14,10 @@ export function sliderOf(script: BeatScript, state: FigureState): SliderStatus |
   const { pick, shown } = state;
   const { target, label, min, max, step } = drag;
   const timing = timingOf(script, pick) ?? fault?.timing;
-  const value = draggedValue(script, { ...pick, timing }) ?? shown?.take.value ?? knobs[drag.knob!] ?? min;
+  const chosen = draggedValue(script, { ...pick, timing }) ?? shown?.take.value ?? knobs[drag.knob!] ?? min;
+  // While the reader holds a fault, its length counts up with the clock.
+  const isHeld = target === 'length' && shown?.pick === pick && shown.reason === 'hold' && !shown.isJudged;
+  const value = isHeld ? Math.max(min, Math.min(chosen, Math.round(shown.run.atMs - timing!.fromMs))) : chosen;
   const lengthLabel = / (is|are) /.test(label) ? `${label} for` : label;
   const isUnitInLabel = drag.unit !== '' && label.toLowerCase().split(' ').includes(drag.unit);
   const momentOriginMs = target === 'start' || drag.isMoment ? 0 : undefined;

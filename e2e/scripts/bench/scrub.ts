@@ -80,7 +80,7 @@ async function openLesson(browser: Browser, url: string): Promise<{ page: Page; 
   const page = await openPage(browser, url, 'reduce');
   const figure = await figureOn(page);
   await playFigure(figure);
-  return { page, timeline: figure.getByRole('slider', { name: 'Time', exact: true }) };
+  return { page, timeline: figure.getByRole('slider', { name: /^Time(line)?$/ }).last() };
 }
 
 /** Reads the debugger's “1 of 23”. */

@@ -1,4 +1,5 @@
 import type { ListedLine } from '../../../core/pictures/stage/read/code/changes.ts';
+import type { LiveBeat } from '../../../lessons/kit/story/live-beats.ts';
 
 /** A line of code at one moment of a run. */
 export interface CodeRow {
@@ -14,6 +15,15 @@ export interface CodeRow {
   laterBlame?: string | undefined;
   /** The row opens and closes this many lines, and stands in for them while it is closed. */
   fold?: { count: number; isOpen: boolean };
+}
+
+/** @param pointers for each line: who is at it. */
+export function primerRows(lines: LiveBeat['code'], pointers: readonly string[] = []): CodeRow[] {
+  return lines.map(({ isNew, ...line }, at) => ({
+    line: isNew ? { ...line, sign: '+' } : line,
+    isRunning: Boolean(pointers[at]),
+    values: pointers[at] ? [{ text: `← ${pointers[at]}` }] : [],
+  }));
 }
 
 /** Folds the lines of these topics into one row, which stands apart so that it doesn't interrupt the code. */

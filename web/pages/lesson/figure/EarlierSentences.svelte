@@ -41,7 +41,7 @@
     flex-flow: column wrap;
     overflow: clip;
     min-height: 0;
-    margin: 0;
+    margin: 0 8px;
     padding: 0;
     color: var(--soft);
     font-size: 15px;

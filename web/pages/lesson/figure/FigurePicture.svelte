@@ -49,11 +49,11 @@
   {/if}
 {/snippet}
 
-<div class="picture" bind:clientWidth={width} aria-busy={!frame && playback !== 'failed'}>
+<div class="picture" bind:clientWidth={width} aria-busy={!frame && playback !== 'failed'} {@attach player.clock}>
   {#if tree && playback === 'ended'}
     <div class="tree stack"><Prose html={tree} /></div>
   {:else if frame}
-    <RunStage {frame} isPlaying={player.isPlaying} look={isDimmed ? look : undefined} bind:this={stage}>
+    <RunStage isHero {frame} isPlaying={player.isPlaying} look={isDimmed ? look : undefined} bind:this={stage}>
       {#snippet children(locate)}
         {#each controls.filter(({ is }) => is === 'fault') as control (control.id)}
           {@render target(control, locate(control.at), () => player.pressControl(control.id))}
