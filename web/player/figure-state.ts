@@ -1,5 +1,5 @@
 /** Where a reader is in a lesson's figure. */
-import { timingOf } from '../../lessons/kit/source/finished/pick.ts';
+import { isWaiting, timingOf } from '../../lessons/kit/source/finished/pick.ts';
 import type { RunMoment } from '../../lessons/kit/source/finished/picked-run.ts';
 import type { Take } from '../../lessons/kit/source/finished/take.ts';
 import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
@@ -35,8 +35,9 @@ export interface FigureState {
 /** @returns where a run stops being ordinary: where it waits for the reader, or else where its fault begins. */
 export function openingEndOf(script: BeatScript, { take, pick }: Pick<ShownTake, 'take' | 'pick'>): RunMoment | undefined {
   const faultMs = timingOf(script, pick)?.fromMs;
-  if (faultMs === undefined) return take.pressAt ?? take.wait;
-  return take.pressAt ?? (faultMs > take.from.atMs ? { atMs: faultMs } : take.from);
+  if (isWaiting(script, pick)) return take.pressAt ?? take.wait ?? take.from;
+  if (faultMs === undefined) return undefined;
+  return faultMs > take.from.atMs ? { atMs: faultMs } : take.from;
 }
 
 /** Whether the switch would end the fault. */

@@ -29,12 +29,13 @@
   const isWide = $derived(roomBeside.current);
   const rowPx = $derived(isWide ? 20 : 17);
   const paddingPx = 8;
-  const togglePx = 40;
-  const lines = $derived(
-    isWide
-      ? Math.max(3, Math.floor((roomPx - paddingPx - togglePx) / rowPx))
-      : clamp(Math.floor((roomPx - paddingPx) / rowPx), 3, isDiff ? 8 : 5),
-  );
+  const toggleRows = 2;
+  /** A phone gives a fix all the rows that it has room for, and the running line only a few. */
+  const lines = $derived.by(() => {
+    const rows = Math.floor((roomPx - paddingPx) / rowPx);
+    if (isWide) return Math.max(3, rows - toggleRows);
+    return isDiff ? clamp(rows, 3, 8) : clamp(rows - 2, 3, 5);
+  });
   const excerptPx = $derived(lines * rowPx + paddingPx);
   const mostPx = $derived(isDiff && !isWide ? excerptPx : Math.max(roomPx, shortRows * rowPx + paddingPx));
 
