@@ -10,7 +10,9 @@ const button = (figure: Locator, name: string) => figure.getByRole('button', { n
 
 test.use({ viewport: { width: 1280, height: 800 } });
 
-test('a drag on the picture shows its result at once, and its release plays the run before the verdict returns', async ({ page }) => {
+test('a drag on the picture shows its result at once, and its release plays the run before the verdict returns', async ({
+  page,
+}) => {
   const trouble = watchForTrouble(page);
   const figure = await openFigure(page, 'lease.html#fixes?option=margin');
   await expect(figure.locator('.side ins')).toBeVisible();

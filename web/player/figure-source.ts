@@ -118,7 +118,9 @@ export class FigureSource implements BeatSource {
   }
 
   skip(): RunEvent {
-    return this.#restsAtSentences(this.#shown!) && this.#shown!.reason !== 'replay' ? this.#play(Infinity)! : this.settle();
+    return this.#restsAtSentences(this.#shown!) && this.#shown!.reason !== 'replay'
+      ? this.#play(Infinity)!
+      : this.settle();
   }
 
   /** Goes from sentence to sentence, so that every step has something to say. */

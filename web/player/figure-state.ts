@@ -33,7 +33,10 @@ export interface FigureState {
 }
 
 /** @returns where a run stops being ordinary: where it waits for the reader, or else where its fault begins. */
-export function openingEndOf(script: BeatScript, { take, pick }: Pick<ShownTake, 'take' | 'pick'>): RunMoment | undefined {
+export function openingEndOf(
+  script: BeatScript,
+  { take, pick }: Pick<ShownTake, 'take' | 'pick'>,
+): RunMoment | undefined {
   const faultMs = timingOf(script, pick)?.fromMs;
   if (isWaiting(script, pick)) return take.pressAt ?? take.wait ?? take.from;
   if (faultMs === undefined) return undefined;

@@ -82,7 +82,9 @@ function wordsAt({
   const current = take.stops[run.currentStop];
   const captions = currentCaptions(take.captions, (moment) => run.screenMsUntil(moment) <= 0);
   return {
-    sentences: take.stops.slice(0, sentencesSeen).map(({ html, atMs }, at) => ({ html, atMs, isCurrent: at === run.currentStop })),
+    sentences: take.stops
+      .slice(0, sentencesSeen)
+      .map(({ html, atMs }, at) => ({ html, atMs, isCurrent: at === run.currentStop })),
     isAtSentence: current && run.screenMsUntil(current) === 0,
     captions: captions.map(({ box, html, mark }) => ({ box, html, mark })),
     look: run.isAtEnd ? undefined : current?.look,

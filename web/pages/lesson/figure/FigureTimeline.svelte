@@ -7,7 +7,14 @@
 
   const { player, hasRows }: { player: BeatPlayer; hasRows: boolean } = $props();
   /** How many rows of bars each kind of row is worth. */
-  const weights: Record<StripRow['kind'], number> = { bars: 1, stack: 1.6, cells: 1.6, count: 3, calls: 5, sessions: 3 };
+  const weights: Record<StripRow['kind'], number> = {
+    bars: 1,
+    stack: 1.6,
+    cells: 1.6,
+    count: 3,
+    calls: 5,
+    sessions: 3,
+  };
   const frame = $derived(hasRows ? player.frame?.strip() : undefined);
   let first: number | undefined;
   /** Later runs keep the first one's height. A run without an end gains rows as it goes. */
@@ -15,7 +22,10 @@
     if (!frame) return 3;
     const { rows: all, graph } = frame.strip;
     const least = player.frame?.progress === undefined ? 4 : 0;
-    return (first ??= Math.max(least, [...all, ...(graph ? [graph] : [])].reduce((sum, { kind }) => sum + weights[kind], 0)));
+    return (first ??= Math.max(
+      least,
+      [...all, ...(graph ? [graph] : [])].reduce((sum, { kind }) => sum + weights[kind], 0),
+    ));
   });
 </script>
 

@@ -42,7 +42,12 @@
 {/snippet}
 
 <div role="group" aria-label="Playback" class:running={isPlaying}>
-  {@render key(isPlaying ? 'pause' : isAtEnd ? 'again' : 'play', isPlaying ? 'Pause' : isAtEnd ? 'Replay' : 'Play', 'K', toggle)}
+  {@render key(
+    isPlaying ? 'pause' : isAtEnd ? 'again' : 'play',
+    isPlaying ? 'Pause' : isAtEnd ? 'Replay' : 'Play',
+    'K',
+    toggle,
+  )}
   {@render key('back', 'Step back', ',', () => player.step(-1))}
   {@render key('step', 'Step', '.', () => player.step(1))}
   <button type="button" class="fast" data-steps aria-pressed={player.isFast} onclick={() => player.toggleFast()}>

@@ -3,7 +3,10 @@ import type { CodeRow } from '../../../player/code/code-rows.ts';
 import { excerptOf } from './excerpt.ts';
 
 const row = (text: string, marks: Partial<CodeRow> = {}): CodeRow => ({ line: { text }, ...marks });
-const textsOf = (...programs: CodeRow[][]) => excerptOf(programs, 2, 40).groups.flat().map(({ line }) => line.text);
+const textsOf = (...programs: CodeRow[][]) =>
+  excerptOf(programs, 2, 40)
+    .groups.flat()
+    .map(({ line }) => line.text);
 
 test('the excerpt follows the running line, and doesn’t give away a blame that is still to come', () => {
   const rows = [row('a()', { laterBlame: 'too late' }), row('  b()'), row('  c()', { isRunning: true }), row('d()')];

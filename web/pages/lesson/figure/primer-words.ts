@@ -13,7 +13,11 @@ export function primerSpeechOf(player: BeatPlayer): Speech {
   const task = goals.find(({ isMet }) => !isMet)?.html;
   if (!verdict) return { news: newsOf(player), task };
   const choices = isAnswerShown ? question?.choices : undefined;
-  const html = withGuess(verdict.html, choices, choices?.find(({ text }) => text === question!.chosen));
+  const html = withGuess(
+    verdict.html,
+    choices,
+    choices?.find(({ text }) => text === question!.chosen),
+  );
   return { html, mark: verdict.mark, task: verdict.isMiss ? undefined : task };
 }
 
@@ -21,9 +25,14 @@ export function primerSpeechOf(player: BeatPlayer): Speech {
 export function allPrimerSpeechOf({ ask, goals, replies }: LiveBeat): Speech[] {
   return [
     { task: ask?.html },
-    ...goals.flatMap(({ html, misses }) => [{ task: html, news: ''.padEnd(80, 'news ') }, ...misses.map((miss) => ({ html: miss.html }))]),
+    ...goals.flatMap(({ html, misses }) => [
+      { task: html, news: ''.padEnd(80, 'news ') },
+      ...misses.map((miss) => ({ html: miss.html })),
+    ]),
     ...replies.flatMap(({ html }) =>
-      [undefined, ...(ask?.choices ?? [])].map((guess) => ({ html: withGuess(dated(html, '00 s'), ask?.choices, guess) })),
+      [undefined, ...(ask?.choices ?? [])].map((guess) => ({
+        html: withGuess(dated(html, '00 s'), ask?.choices, guess),
+      })),
     ),
   ];
 }
