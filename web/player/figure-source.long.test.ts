@@ -172,7 +172,7 @@ test('finding the failure colours and plots the whole slider, but only while the
 
 test('steps go from sentence to sentence, and a link keeps the settings and the moment', async () => {
   const source = await open('length');
-  expect(source.bookmark().link).toBe('#length?');
+  expect(source.bookmark().link).toBe('#length?at=0');
   await drag(source, 7000, true);
   source.step(1);
   source.step(1);
@@ -191,7 +191,13 @@ test('a question stops before its answer, and the answer plays on from there', a
   expect(source.frame(true)!.atMs).toBeCloseTo(1500);
   source.seek(Infinity);
   expect(source.status()).toMatchObject({ isAnswerShown: true, isDone: true });
-  expect(source.bookmark().link).toBe('#guess?');
+  expect(source.bookmark().link).toMatch(/^#guess\?option=[\w-]+&at=end$/);
+});
+
+test('a stored link to an answered question, which has only a moment, opens that moment', async () => {
+  const answered = await open('guess', 'at=10800');
+  expect([answered.frame(true)!.atMs, answered.status().isAsking]).toEqual([expect.closeTo(10_800), false]);
+  expect((await open('guess', 'at=1000')).status().isAsking).toBe(true);
 });
 
 test('a switch waits to be pressed, plays through the start of its fault, and waits until ending it meets the goal', async () => {

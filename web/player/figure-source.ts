@@ -18,7 +18,7 @@ import { isFaultActive, openingEndOf, type ShownTake, type TakeReason } from './
 import { figureStatus, startOver } from './figure-status.ts';
 import { FinishedRun } from './finished-run.ts';
 import { LoadHistory } from './load-history.ts';
-import { formatPick, momentInLink, parsePick, withMoment } from './pick-link.ts';
+import { formatMoment, formatPick, type LinkedMoment, momentInLink, parsePick } from './pick-link.ts';
 import type { RunChange, RunEvent, RunFrame } from './run-source.ts';
 import { SerialQueue } from './serial-queue.ts';
 import { linkToTake } from './take-link.ts';
@@ -74,20 +74,22 @@ export class FigureSource implements BeatSource {
   constructor(beat: StagedBeat, options: FigureOptions) {
     this.#beat = beat;
     this.#options = options;
-    const linked = beat.kind === 'ask' ? {} : parsePick(beat.script, options.query);
+    const picked = parsePick(beat.script, options.query);
+    // Without a moment, the link is to a slide that the question has replaced, and mustn't answer it.
+    const linked = beat.kind === 'ask' && !(picked && momentInLink(options.query)) ? {} : picked;
     this.#isLinkInvalid = linked === undefined;
     this.#pick = linked ?? {};
     this.#hasActed = isTouched(this.#pick);
     if (!this.#hasActed) this.#pick = options.isAtRest ? this.#finalPick : openingPick(beat);
   }
 
-  /** A choice of fixes opens on the damage, which the reader has just watched. A link may name a moment. */
+  /** A choice of fixes opens on the damage, which the reader has just watched. */
   async open(): Promise<RunEvent | undefined> {
-    const atMs = this.#isLinkInvalid ? undefined : momentInLink(this.#options.query);
+    const moment = this.#isLinkInvalid ? undefined : momentInLink(this.#options.query);
+    if (moment) return this.#openAt(moment);
     const showsResult = this.#beat.kind === 'remedies' && !isWaiting(this.#beat.script, this.#pick);
-    const rests = this.#options.isAtRest || this.#hasActed || showsResult || atMs !== undefined;
+    const rests = this.#options.isAtRest || this.#hasActed || showsResult;
     const event = await this.#load(this.#pick, rests ? 'rest' : 'play');
-    if (event && atMs !== undefined) return this.seek(atMs);
     return event?.type === 'started' ? { type: 'moved' } : event;
   }
 
@@ -188,14 +190,36 @@ export class FigureSource implements BeatSource {
     }
   }
 
-  /** A link to a question must not answer it. */
+  /** The link names the run and the instant that are on screen, however the figure came to them. */
   bookmark(): BeatBookmark {
-    const { id, kind, script } = this.#beat;
-    const { take, run } = this.#shown ?? {};
-    const hash = `#${id}?${this.#hasActed && kind !== 'ask' ? formatPick(this.#pick) : ''}`;
-    const keepsMoment = (this.#hasActed || this.#hasSought) && !run?.isAtEnd;
+    const { id, script } = this.#beat;
+    const { take, run, reason, isJudged } = this.#shown ?? {};
+    const pick = formatPick(this.#pick);
+    const settings = this.#hasActed || pick !== formatPick(openingPick(this.#beat)) ? pick : '';
+    const parts = [settings, reason === 'hold' && !isJudged && 'held', run && formatMoment(run.moment)];
     const explore = linkToTake(this.#options.lesson, take ?? script, run?.atMs ?? 0, id);
-    return { hash, link: withMoment(hash, keepsMoment ? run?.atMs : undefined), explore };
+    return { hash: `#${id}?${settings}`, link: `#${id}?${parts.filter(Boolean).join('&')}`, explore };
+  }
+
+  /** The run is played only as far as the link's moment, so nothing that comes later is given away. */
+  async #openAt(moment: LinkedMoment): Promise<RunEvent | undefined> {
+    const { kind, script } = this.#beat;
+    const isHeld = script.switch && this.#pick.timing && new URLSearchParams(this.#options.query).has('held');
+    const opened = await this.#load(this.#pick, isHeld ? 'hold' : 'play');
+    if (!opened) return undefined;
+    const { run, take } = this.#shown!;
+    // Links to an answered question used to have only their moment.
+    const isPastQuestion = Number.isFinite(moment.atMs) && moment.atMs > Math.ceil(take.until.atMs) + 1;
+    if (kind === 'ask' && !this.#hasActed && isPastQuestion) {
+      this.#pick = script.shown;
+      this.#hasActed = true;
+      return this.#openAt(moment);
+    }
+    // Any move of the cursor would count as a choice of this run.
+    if (formatMoment(run.moment) === formatMoment(moment))
+      return opened.type === 'started' ? { type: 'moved' } : opened;
+    this.#hasSought = true;
+    return this.#judge(run.goToLinked(moment));
   }
 
   /** Dragging or choosing a value also makes the figure's only press. */

@@ -12,15 +12,24 @@ export function formatPick({ option, value, timing }: ReaderPick): string {
   );
 }
 
-/** @param link a fragment or a query, with or without parameters. */
-export function withMoment(link: string, atMs: number | undefined): string {
-  // Rounding down would open the step before.
-  return atMs === undefined ? link : `${link}${/(^|\?)$/.test(link) ? '' : '&'}at=${Math.ceil(atMs)}`;
+/** Where a run's cursor is. */
+export interface LinkedMoment {
+  /** Infinity at the run's end. */
+  atMs: number;
+  /** One millisecond of a run can hold several pictures. This is how far the cursor is from that time's own, in time on screen. */
+  shiftMs: number;
 }
 
-export function momentInLink(query: string): number | undefined {
-  const at = new URLSearchParams(query).get('at') ?? '';
-  return /^\d{1,9}$/.test(at) ? Number(at) : undefined;
+/** @param suffix tells apart the runs of one figure. @returns `at=9200`, `at=9200&shift=-300` or `at=end`. */
+export function formatMoment({ atMs, shiftMs }: LinkedMoment, suffix = ''): string {
+  return `at${suffix}=${atMs === Infinity ? 'end' : atMs}${shiftMs === 0 ? '' : `&shift${suffix}=${shiftMs}`}`;
+}
+
+export function momentInLink(query: string, suffix = ''): LinkedMoment | undefined {
+  const parameters = new URLSearchParams(query);
+  const at = parameters.get(`at${suffix}`) ?? '';
+  if (!/^(\d{1,9}|end)$/.test(at)) return undefined;
+  return { atMs: at === 'end' ? Infinity : Number(at), shiftMs: Number(parameters.get(`shift${suffix}`)) || 0 };
 }
 
 /** @returns undefined if the beat's controls couldn't have made this pick. Other parameters are ignored. */

@@ -33,8 +33,13 @@
     showMe: reveal,
     advance: reveal,
     conclude: reveal,
-    open({ wasDone }) {
-      if (wasDone) reveal();
+    get query() {
+      return chosen ? String(new URLSearchParams({ answer: chosen.id })) : '';
+    },
+    open({ query, wasDone }) {
+      const linked = new URLSearchParams(query).get('answer');
+      if (linked !== null) answer.reveal(linked);
+      else if (wasDone) reveal();
     },
   };
 

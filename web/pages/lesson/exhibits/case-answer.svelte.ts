@@ -6,8 +6,8 @@ export interface CaseAnswer {
   /** The reader has found the answer, or has asked to see it. */
   readonly isSolved: boolean;
   choose(choice: Choice): void;
-  /** Shows the right answer without storing it as the reader's. */
-  reveal(): void;
+  /** Shows an answer without storing it as the reader's. @param id of a choice; by default, the right one. */
+  reveal(id?: string): void;
   /** Asks the question again. The stored answer stays until the next one. */
   reset(): void;
 }
@@ -29,8 +29,9 @@ export function createCaseAnswer(lesson: string, { choices, marked, isByLine }: 
       chosen = choice;
       writeStored(key, choice.id);
     },
-    reveal() {
-      chosen = [...(isByLine ? marked.map((at) => choices[at]!) : []), ...choices].find(({ right }) => right);
+    reveal(id) {
+      const all = [...(isByLine ? marked.map((at) => choices[at]!) : []), ...choices];
+      chosen = all.find((choice) => (id === undefined ? choice.right : choice.id === id));
     },
     reset() {
       chosen = undefined;
