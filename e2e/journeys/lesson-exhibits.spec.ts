@@ -42,8 +42,9 @@ test('one slider changes both closing runs, and the link keeps it', async ({ pag
   const runs = ending.locator('.run');
   await expect(runs.first()).toHaveAttribute('data-mark', 'harm');
   await expect(runs.last()).toHaveAttribute('data-mark', 'holds');
-  await expect(ending.getByRole('group', { name: 'What changed' })).toContainText('semaphore');
+  await expect(page.getByRole('group', { name: 'What changed' })).toContainText('semaphore');
 
+  await ending.getByRole('button', { name: 'Replay and adjust' }).click();
   const slider = ending.locator('.handle').getByRole('slider');
   await slider.press('End');
   await expect(runs.first()).not.toHaveAttribute('data-mark', 'harm');

@@ -2,7 +2,9 @@ import { expect, type Page, test } from 'playwright/test';
 import { stepOf } from '../../lessons/extras/path.ts';
 import { route } from '../../lessons/extras/route.ts';
 import { button, card, goToTheEnd, nextLink, openFigure, units, untilAtRest } from './column-page.ts';
+import { illegibleText } from './labels.ts';
 import { watchForTrouble } from './page.ts';
+import { violations } from './violations.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -23,6 +25,14 @@ test('the start button leads through every stop to the rules, and the course is 
     await link(page, `Next: ${next ? stepOf(next).story.title : route.closing.title}`).click();
   }
   await expect(page.getByRole('checkbox')).toHaveCount(route.stops.length);
+  await expect(page.getByRole('figure').getByRole('img')).toHaveCount(route.stops.length);
+  await page.getByText('ledger.write').click();
+  await expect(page.getByText('You’re close.')).toBeVisible();
+  await page.getByText('ledger.read()').click();
+  await expect(page.getByText('Yes, the read has no token.')).toBeVisible();
+  await expect(page.getByText('You’re close.')).toBeHidden();
+  expect(await illegibleText(page, '.case')).toEqual([]);
+  expect(await violations(page)).toEqual([]);
   await expect(link(page, 'Open the design')).toBeVisible();
   expect((await page.pdf()).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
   // What 0.7.0 stored when it led a reader past an exercise.

@@ -91,6 +91,7 @@ test('an old link to the lesson leads to its story, and that leads to its run', 
 test('an ending takes its fault from a link, and ignores one that it couldn’t have made', async ({ page }) => {
   const ending = await openFigure(page, 'timing-not-load.html#end');
   const broken = ending.locator('.run').first();
+  await button(ending, 'Replay and adjust').click();
   await ending.locator('.handle').getByRole('slider').press('End');
   await expect(page).toHaveURL(/for=\d+/);
   const link = page.url();

@@ -46,9 +46,9 @@ export function placeWanted(product: string, lesson: string, id: BeatId): string
   return String(id) === '0' ? 'top' : figureOf(product, lesson, id)?.id;
 }
 
-/** Runs in the page. @returns the id of the first figure that begins in the window. A primer's ending is only its rule. */
+/** Runs in the page. @returns the id of the first figure that begins in the window. */
 export function placeInView(): { shown: string } {
-  const first = [...document.querySelectorAll('#app :is(figure.unit, .rule[id])')].find((figure) => {
+  const first = [...document.querySelectorAll('#app figure.unit')].find((figure) => {
     const { top } = figure.getBoundingClientRect();
     return figure.checkVisibility() && top > -1 && top < innerHeight;
   });

@@ -24,7 +24,7 @@ const storyFile = (root: string, { id }: Primer): string => `${root}/lessons/${i
 const inlineHtml = (markdown: string): string => storyHtml(markdown, 'inline');
 
 /** @param html renders a line of Markdown. @throws {RangeError} when the text doesn't fit the primer. */
-function readPrimer(root: string, primer: Primer, html = inlineHtml): LiveStory {
+export function readPrimer(root: string, primer: Primer, html = inlineHtml): LiveStory {
   return liveStoryOf(primer, readFileSync(storyFile(root, primer), 'utf8'), { html });
 }
 

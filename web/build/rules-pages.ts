@@ -1,12 +1,15 @@
 /** The page that closes each chapter, and the route: its rules as a checklist, a design to break, and the way on. */
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
+import { stageLooks } from '../../core/pictures/stage/paint/looks.ts';
 import { game } from '../../lessons/extras/gateway/rules.ts';
+import { lastCase } from '../../lessons/extras/last-case.ts';
 import { type Chapter, chapters, type PathStep, rulesPageOf, stepOf, stepsIn } from '../../lessons/extras/path.ts';
 import { type ReviewRule, reviewRules } from '../../lessons/extras/review-rules.ts';
 import { route } from '../../lessons/extras/route.ts';
 import { type Markup, markup, type PageParts, trusted } from '../html.ts';
 import { headTags } from './previews/link-previews.ts';
+import { rulePicture, rulePictureSteps } from './rule-pictures.ts';
 import type { SearchEntry } from './search-entry.ts';
 import { type Targets, targetsFor } from './target.ts';
 
@@ -19,6 +22,8 @@ interface RulesPage {
   place: string;
   steps: readonly PathStep[];
   design: Chapter['design'];
+  /** It closes the route, so its rules have pictures, and its challenge needs no knowledge of designs. */
+  isRoute?: boolean;
   onward: Markup;
 }
 
@@ -26,9 +31,15 @@ export const rulesSummary = 'A checklist for code review, and a design to break.
 
 /** @param root the repository. */
 export function rulesTargets(root: string): Targets {
-  return targetsFor(rulesPages(), (page) => ({
-    [`${page.id}.html`]: { kind: 'page', make: () => rulesParts(root, page) },
+  const pictures = rulePictureSteps(root, routePage().steps);
+  const pages = targetsFor(rulesPages(), (page) => ({
+    [`${page.id}.html`]: {
+      kind: 'page',
+      needs: page.isRoute ? Object.keys(pictures) : [],
+      make: () => rulesParts(root, page),
+    },
   }));
+  return { ...pictures, ...pages };
 }
 
 /** The rules' own words are left out, so that a symptom finds its lesson first. */
@@ -59,23 +70,42 @@ function routePage(): RulesPage {
     steps: route.stops.map((id) => stepOf(id)),
     // Its bug lies between two stops: one teaches the version check, and the other the token.
     design: stepOf('two-holders').chapter.design,
+    isRoute: true,
     onward: routeEndHtml(),
   };
 }
 
-function rulesParts(root: string, { id, title: heading, place, steps, design, onward }: RulesPage): PageParts {
-  const { example, lesson, task } = design;
+function rulesParts(root: string, page: RulesPage): PageParts {
+  const { id, title: heading, place, steps, design, onward, isRoute = false } = page;
+  const picture = design.lesson;
   return {
-    head: headTags({ name: id, title: `${heading} · Zootrope`, heading, description: rulesSummary, picture: lesson }),
+    head: headTags({ name: id, title: `${heading} · Zootrope`, heading, description: rulesSummary, picture }),
+    looks: isRoute && markup`<style>${trusted(stageLooks)}</style>`,
     heading,
     place,
-    rules: rulesOf(steps).map(ruleHtml),
-    task,
-    example,
-    code: readFileSync(`${root}/docs/examples/designs/${example}.js`, 'utf8'),
-    hint: storyLink(stepOf(lesson).story),
+    rules: rulesOf(steps).map((rule) => ruleHtml(rule, isRoute && rulePicture(root, rule.story))),
+    challenge: isRoute ? lastCaseHtml() : designHtml(root, design),
+    example: design.example,
     onward,
   };
+}
+
+function designHtml(root: string, { example, lesson, task }: Chapter['design']): Markup {
+  const code = readFileSync(`${root}/docs/examples/designs/${example}.js`, 'utf8');
+  return markup`<h2>Now break a design</h2><p>${task}</p>
+    <pre role="region" aria-label="The design">${code}</pre>
+    <p>As written, its claim holds. Think of a fault or a timing that breaks it, then check your guess and fix the code.${' '}
+    The editor tests every edit against the run that broke it. For a hint, see ${storyLink(stepOf(lesson).story)}.</p>`;
+}
+
+/** Each line opens its reply, which needs no script. */
+function lastCaseHtml(): Markup {
+  const lines = lastCase.lines.map(
+    ({ code, reply, isGuilty }) => markup`<li><details name="line" data-mark="${isGuilty ? 'holds' : 'waits'}">
+      <summary><code>${code}</code></summary><p>${inline(reply)}</p></details></li>`,
+  );
+  return markup`<h2>Now flag the line</h2><p>${lastCase.task}</p><ol class="case">${lines}</ol>
+    <p>To check your answer, open the same system in the editor, which can search for the timing that breaks it.</p>`;
 }
 
 /** A lesson that is still being written may have none. */
@@ -91,10 +121,10 @@ const inline = (markdown: string): Markup => trusted(marked.parseInline(markdown
 const storyLink = ({ id, title }: PathStep['story']): Markup =>
   markup`<a class="link" href="./${id}.html">${title}</a>`;
 
-function ruleHtml({ check, why, story }: StepRule): Markup {
+function ruleHtml({ check, why, story }: StepRule, picture: Markup | false): Markup {
   return markup`<li data-markdown="**${check}** ${why}">
     <label><input type="checkbox" name="${story.id}" autocomplete="off" /><b>${inline(check)}</b></label>
-    <p>${inline(why)} ${storyLink(story)}</p>
+    <p>${inline(why)} ${storyLink(story)}</p>${picture}
   </li>`;
 }
 

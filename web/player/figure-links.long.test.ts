@@ -41,7 +41,7 @@ test.for(sampleOf(lessons, 1))('a link opens every figure of $id as it was, afte
     const toggle = () =>
       beat.script.switch && source.press({ is: 'control', id: source.status().controls[0]!.id, isPaused: false });
     const back = () => source.step(-1);
-    const untouched = [() => undefined, step, play, () => source.seek(Infinity), () => source.restart()];
+    const untouched = [() => undefined, step, play, () => source.seek(Infinity), () => source.seek(-Infinity)];
     for (const move of [...untouched, toggle, step, press('showMe'), step, step, play, press('conclude'), back]) {
       await move();
       const link = source.bookmark().link!;

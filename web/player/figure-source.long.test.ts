@@ -191,7 +191,7 @@ test('a question stops before its answer, and the answer plays on from there', a
   expect(source.frame(true)!.atMs).toBeCloseTo(1500);
   source.seek(Infinity);
   expect(source.status()).toMatchObject({ isAnswerShown: true, isDone: true });
-  expect(source.bookmark().link).toMatch(/^#guess\?option=[\w-]+&at=end$/);
+  expect(source.bookmark().link).toBe('#guess?option=Freeze+Ana&at=end');
 });
 
 test('a stored link to an answered question, which has only a moment, opens that moment', async () => {

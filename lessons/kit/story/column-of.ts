@@ -2,6 +2,7 @@
 import { takeOf } from '../source/finished/take.ts';
 import { type BeatContext, withoutMarkup } from './beat-context.ts';
 import { findBeat, idsOfBeat } from './beat-ids.ts';
+import { type LeadingPart, withClosingQuestions } from './closing-questions.ts';
 import { type ColumnPart, columnPartsIn, quotedFigure } from './column-text.ts';
 import type { Column, ColumnBlock } from './column.ts';
 import { fiftyRunsChartIn } from './fifty-runs-chart.ts';
@@ -46,7 +47,7 @@ export function lessonColumnOf(
 }
 
 export function columnOf(markdown: string, beats: readonly BeatText[], services: ColumnServices): CompiledColumn {
-  const parts = columnPartsIn(withApostrophes(markdown));
+  const parts = withClosingQuestions(columnPartsIn(withApostrophes(markdown)));
   const idOf = (part: ColumnPart | undefined): string =>
     beats.find(({ line }) => line === part?.lines[0]!.line)?.id ?? '';
   const taken = new Set(beats.flatMap(idsOfBeat));
@@ -68,7 +69,7 @@ export function columnOf(markdown: string, beats: readonly BeatText[], services:
   };
 }
 
-function blockOf(part: ColumnPart, figure: string, services: ColumnServices): ColumnBlock | undefined {
+function blockOf(part: LeadingPart, figure: string, services: ColumnServices): ColumnBlock | undefined {
   const { is, lines } = part;
   const heading = lines[0]!.text.replace(/^#+ /, '');
   const id = idOfChoice(heading.replaceAll('’', ''));
@@ -79,7 +80,7 @@ function blockOf(part: ColumnPart, figure: string, services: ColumnServices): Co
     case 'aside':
       return { is, id, text: heading, blocks: [] };
     case 'prose':
-      return { is, html: proseHtml(lines, prose) };
+      return { is, html: proseHtml(lines, prose), ...(part.leadsTo && { leadsTo: part.leadsTo }) };
     case 'note':
       return { is, html: noteHtml(lines.slice(1), prose) };
     case 'incident':

@@ -6,7 +6,8 @@ export interface Column {
 }
 
 export type ColumnBlock =
-  | { is: 'prose' | 'note'; html: string }
+  /** `leadsTo` marks a closing question. It is the id of the story that answers it. */
+  | { is: 'prose' | 'note'; html: string; leadsTo?: string }
   | { is: 'chapter'; id: string; text: string }
   | { is: 'aside'; id: string; text: string; blocks: ColumnBlock[] }
   /** One of the story's `beats`: a figure, a question, an exercise or the ending. */

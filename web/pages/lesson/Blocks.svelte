@@ -13,8 +13,10 @@
     story: ColumnStory;
     blocks: readonly ColumnBlock[];
     beat: Snippet<[ColumnBeat]>;
+    /** The next story. The closing question about it stands on the card that leads there. */
+    next?: string | undefined;
   }
-  const { story, blocks, beat }: Props = $props();
+  const { story, blocks, beat, next }: Props = $props();
 
   /** Several paragraphs can explain one term, and each popover needs an id of its own. */
   const withOwnTerms = (html: string, path: string): string => html.replaceAll('="term-', `="term${path}-`);
@@ -24,7 +26,7 @@
   {#each list as block, at (at)}
     {#if block.is === 'chapter'}
       <h2 id={block.id}><a href="#{block.id}">{block.text}</a></h2>
-    {:else if block.is === 'prose'}
+    {:else if block.is === 'prose' && !(next && block.leadsTo === next)}
       <div class="prose say"><Prose html={withOwnTerms(block.html, `${path}-${at}`)} /></div>
     {:else if block.is === 'beat'}
       {@render beat(story.beats.find(({ id }) => id === block.id)!)}

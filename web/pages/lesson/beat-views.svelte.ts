@@ -9,6 +9,7 @@ const loaders = {
   'new-case': () => import('./exhibits/CaseQuestion.svelte'),
   'fix-it': () => import('./exhibits/Exercise.svelte'),
   end: () => import('./exhibits/BeforeAndAfter.svelte'),
+  'live-end': () => import('./exhibits/PrimerEnding.svelte'),
 };
 
 type ViewKind = keyof typeof loaders;
@@ -39,11 +40,10 @@ export class BeatViews {
 }
 
 function kindsIn({ beats }: ColumnStory, blocks: readonly ColumnBlock[]): ViewKind[] {
-  return [...new Set(beats.filter(({ id }) => blockIndexOf(blocks, id) >= 0).flatMap(kindsOf))];
+  return [...new Set(beats.filter(({ id }) => blockIndexOf(blocks, id) >= 0).map(kindOf))];
 }
 
-/** A primer's ending is only a sentence, which needs no component. */
-function kindsOf(beat: ColumnBeat): ViewKind[] {
-  if (beat.kind === 'end' && beat.runs.length === 0) return [];
-  return ['script' in beat ? 'figure' : beat.kind];
+function kindOf(beat: ColumnBeat): ViewKind {
+  if (beat.kind === 'end' && beat.runs.length === 0) return 'live-end';
+  return 'script' in beat ? 'figure' : beat.kind;
 }

@@ -1,34 +1,22 @@
-<!-- One run of the closing picture: its title and result, its stage, and its clock. -->
+<!-- One run of an ending: its title and result, its picture, and whatever stands under that. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { EndRun } from '../../../../lessons/kit/story/story.ts';
-  import type { BeatPlayer } from '../../../player/beat-player.svelte.ts';
-  import BeatStage from '../../../player/BeatStage.svelte';
   import Prose from '../../../player/Prose.svelte';
-  import Playback from '../figure/Playback.svelte';
-  import LiveMachine from './LiveMachine.svelte';
 
   interface Props extends Pick<EndRun, 'title' | 'note'> {
-    /** Undefined until the picture has come near the window. */
-    player: BeatPlayer | undefined;
-    loadingText?: string | undefined;
+    mark: string | undefined;
+    /** The picture. */
+    children: Snippet;
+    below?: Snippet | undefined;
   }
-  const { title, note, player, loadingText }: Props = $props();
-  let showsMachine = $state(false);
-  const result = $derived(player?.status.verdict);
+  const { title, note, mark = 'done', children, below }: Props = $props();
 </script>
 
-<div class="run" role="group" aria-label={title} data-mark={result?.mark ?? 'done'}>
-  <p class="title" aria-live="polite" aria-atomic="true">
-    <b>{title}</b>
-    <span><Prose html={result?.html ?? note} /></span>
-  </p>
-  <div class="picture">
-    {#if player}<BeatStage {player} {loadingText} />{/if}
-  </div>
-  <div class="clock">
-    {#if player}<Playback {player} {showsMachine} onmachine={() => (showsMachine = !showsMachine)} />{/if}
-    {#if showsMachine && player?.frame}<LiveMachine frame={player.frame} />{/if}
-  </div>
+<div class="run" class:open={below} role="group" aria-label={title} data-mark={mark}>
+  <p aria-live="polite" aria-atomic="true"><b>{title}</b> <span><Prose html={note} /></span></p>
+  <div class="picture">{@render children()}</div>
+  {#if below}<div>{@render below()}</div>{/if}
 </div>
 
 <style>
@@ -37,39 +25,37 @@
     grid-row: span 3;
     grid-template: subgrid / minmax(0, 1fr);
   }
-  .title {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    align-content: end;
-    gap: 0 0.6em;
+  p {
+    align-self: end;
     border-bottom: 2px solid var(--mark);
-    padding-block: 8px 4px;
+    padding-block: 6px 3px;
   }
   b {
-    font: 640 1.15em/1.2 var(--serif);
+    margin-right: 0.35em;
+    font-weight: 650;
   }
   span {
     color: var(--mark-ink);
     font-weight: 650;
   }
   .picture {
-    height: clamp(230px, 50svh - 135px, 300px);
-    margin-bottom: 6px;
+    position: relative;
+    min-height: 0;
   }
-  .clock {
-    min-height: 40px;
+  .open .picture {
+    height: clamp(230px, 50svh - 40px, 420px);
   }
-  /* The result has a line of its own, so that a longer one doesn't move the slider under the reader's finger. */
-  @container (width <= 700px) {
-    b {
-      flex-basis: 100%;
+  @media (width <= 700px) {
+    .run {
+      flex: auto;
+      grid-template-rows: auto minmax(0, 1fr);
     }
-  }
-  @container (width > 700px) {
-    .picture {
-      height: clamp(310px, 100svh - 400px, 420px);
-      margin-bottom: 8px;
+    .open .picture {
+      height: clamp(230px, 50svh - 135px, 300px);
+    }
+    /* The result has a line of its own, so that a longer one doesn't move the slider under the reader's finger. */
+    .open b {
+      display: block;
     }
   }
 </style>

@@ -7,35 +7,27 @@
   const { changes }: Pick<EndRun, 'changes'> = $props();
 </script>
 
-<p class="title" aria-hidden="true">What changed</p>
 <div class="whole-fix" role="group" aria-label="What changed">
+  <p class="title" aria-hidden="true">What changed</p>
   {#each changes as { name, lines }, at (at)}
-    <div>
-      {#if changes.length > 1}<p>{name}</p>{/if}
-      <CodePanel><Listing rows={lines.map((line) => ({ line }))} /></CodePanel>
-    </div>
+    {#if changes.length > 1}<p class="name">{name}</p>{/if}
+    <CodePanel><Listing rows={lines.map((line) => ({ line }))} /></CodePanel>
   {/each}
 </div>
 
 <style>
   .whole-fix {
-    --gap: 12px;
-    --code-size: 13px;
+    --code-size: clamp(13px, 2vw, 15px);
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 440px), 1fr));
-    gap: 8px 20px;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+    margin-bottom: 28px;
+    font: 0.88em/1.35 var(--sans);
   }
   .title {
-    padding-block: 12px 6px;
     font-weight: 650;
   }
-  div p {
-    padding-bottom: 3px;
+  .name {
     color: var(--soft);
-  }
-  @container (width > 700px) {
-    .whole-fix {
-      --code-size: 14.5px;
-    }
   }
 </style>

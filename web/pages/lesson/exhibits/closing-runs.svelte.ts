@@ -1,18 +1,21 @@
 /** The state of a lesson's closing picture: two runs that share one handle, and their recordings from a real ZooKeeper. */
-import { draggedValue, withDragged } from '../../../../lessons/kit/source/finished/pick.ts';
+import { draggedValue, isTouched, withDragged } from '../../../../lessons/kit/source/finished/pick.ts';
 import type { EndRun, ReaderPick } from '../../../../lessons/kit/story/story.ts';
 import type { BeatPlayer } from '../../../player/beat-player.svelte.ts';
-import { formatPick, parsePick } from '../../../player/pick-link.ts';
+import { formatMoment, formatPick, momentInLink, parsePick } from '../../../player/pick-link.ts';
 import { recordingUrl } from '../../../run/recorded-takes.ts';
 import type { TakeSource } from '../../../run/takes.ts';
 import type { Interaction, InteractionStart } from '../interaction.ts';
 import { playerOf, RecordedRun, simulatedRun } from './end-players.svelte.ts';
+import { EndSource } from './end-source.ts';
 
 export class ClosingRuns implements Interaction {
   readonly isDone = true;
   players = $state.raw<BeatPlayer[]>([]);
   /** Empty while the simulation is shown. */
   recordings = $state.raw<RecordedRun[]>([]);
+  /** The runs' controls are shown. */
+  isOpen = $state(false);
   readonly recorded: readonly EndRun[];
   #pick = $state.raw<ReaderPick>({});
   readonly #lesson: string;
@@ -33,12 +36,13 @@ export class ClosingRuns implements Interaction {
     return draggedValue(this.#runs[0]!.script, this.#pick) ?? this.players[0]?.status.value;
   }
 
-  /** The reader's drag, and the moment of each run that they have paused: `value=20&at-2=4100`. */
+  /** The reader's drag, and the moment of each run on screen: `value=20&at-1=end&at-2=4100`. */
   get query(): string {
-    const moments = this.players.flatMap(({ state, frame }, at) =>
-      state === 'paused' && frame ? [`at-${at + 1}=${Math.round(frame.atMs)}`] : [],
-    );
-    return [formatPick(this.#pick), ...moments].filter(Boolean).join('&');
+    const moments = this.#shownPlayers.map(({ source, frame }, at) => {
+      const moment = frame && source instanceof EndSource && source.moment;
+      return moment ? formatMoment(moment, `-${at + 1}`) : '';
+    });
+    return [formatPick(this.#pick), this.recordings.length > 0 ? 'recorded' : '', ...moments].filter(Boolean).join('&');
   }
 
   get explore(): string | undefined {
@@ -48,13 +52,17 @@ export class ClosingRuns implements Interaction {
 
   open({ query }: InteractionStart): void {
     this.#pick = { ...parsePick(this.#runs[0]!.script, query), option: undefined };
-    this.recordings = [];
-    this.players = this.#runs.map((run, at) => {
-      const player = playerOf(simulatedRun(this.#lesson, this.#id, run, this.#source, this.#pick));
-      const atMs = Number(new URLSearchParams(query).get(`at-${at + 1}`) || NaN);
-      if (Number.isFinite(atMs)) player.seek(atMs);
-      return player;
-    });
+    this.players = this.#runs.map((run) =>
+      playerOf(simulatedRun(this.#lesson, this.#id, run, this.#source, this.#pick)),
+    );
+    this.#showRecordings(new URLSearchParams(query).has('recorded'));
+    this.isOpen = isTouched(this.#pick) || this.recordings.length > 0;
+    for (const [at, player] of this.#shownPlayers.entries()) {
+      const moment = momentInLink(query, `-${at + 1}`);
+      if (!moment || moment.atMs === Infinity) continue;
+      this.isOpen = true;
+      player.act((source) => (source instanceof EndSource ? source.goToLinked(moment) : undefined));
+    }
   }
 
   setActive(isActive: boolean): void {
@@ -66,9 +74,11 @@ export class ClosingRuns implements Interaction {
     for (const player of this.players) player.press({ is: 'drag', value, isReleased: false });
   }
 
-  showRecordings(isShown: boolean): void {
-    this.#pause();
-    this.recordings = isShown ? this.recorded.map((run) => new RecordedRun(this.#lesson, run)) : [];
+  /** Shows these runs with their controls. A second press hides the controls, unless a recording has failed to load. */
+  toggle(runs: 'simulated' | 'recorded'): void {
+    const isShown = this.isOpen && (runs === 'recorded') === this.recordings.length > 0;
+    this.isOpen = !isShown || this.recordings.some(({ player }) => player.state === 'failed');
+    this.#showRecordings(this.isOpen && runs === 'recorded');
   }
 
   // Both runs rest on their results, so there is nothing left to show.
@@ -76,8 +86,16 @@ export class ClosingRuns implements Interaction {
   advance(): void {}
   conclude(): void {}
 
+  get #shownPlayers(): BeatPlayer[] {
+    return this.recordings.length > 0 ? this.recordings.map(({ player }) => player) : this.players;
+  }
+
+  #showRecordings(isShown: boolean): void {
+    this.#pause();
+    this.recordings = isShown ? this.recorded.map((run) => new RecordedRun(this.#lesson, run)) : [];
+  }
+
   #pause(): void {
-    for (const player of [...this.players, ...this.recordings.map((run) => run.player)])
-      if (player.isPlaying) player.pause();
+    for (const player of this.#shownPlayers) if (player.isPlaying) player.pause();
   }
 }

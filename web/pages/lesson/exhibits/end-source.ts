@@ -11,6 +11,7 @@ import {
   idleStatus,
 } from '../../../player/beat-source.ts';
 import { FinishedRun } from '../../../player/finished-run.ts';
+import type { LinkedMoment } from '../../../player/pick-link.ts';
 import type { RunChange, RunEvent, RunFrame } from '../../../player/run-source.ts';
 import { SerialQueue } from '../../../player/serial-queue.ts';
 import { linkToTake } from '../../../player/take-link.ts';
@@ -70,6 +71,14 @@ export class EndSource implements BeatSource {
 
   seek(atMs: number): RunEvent {
     return this.#shown!.run.seek(atMs);
+  }
+
+  get moment(): LinkedMoment | undefined {
+    return this.#shown?.run.moment;
+  }
+
+  goToLinked(moment: LinkedMoment): RunEvent {
+    return this.#shown!.run.goToLinked(moment);
   }
 
   restart(): RunChange {
