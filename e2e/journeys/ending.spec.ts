@@ -24,7 +24,7 @@ for (const { id, name, viewport } of storiesOn(screens))
       const pictures = ending.locator('.run-stage > svg');
       await expect(pictures).toHaveCount(2);
       await expect(nextLink(page)).toHaveCount(1);
-      for (const part of [ending.locator('figcaption'), ...(await pictures.all()), nextLink(page)])
+      for (const part of [ending.locator('.rule'), ...(await pictures.all()), nextLink(page)])
         await expect(part).toBeInViewport({ ratio: 0.99 });
       const card = (await nextLink(page).boundingBox())!;
       for (const picture of await pictures.all()) {

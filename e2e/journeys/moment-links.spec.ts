@@ -11,11 +11,17 @@ const stepBack: Move = (figure) => button(figure, 'Step back').last().click();
 const answer: Move = (figure) => figure.locator('[aria-label="Your answer"] button, .choices button').first().click();
 const choose: Move = (figure) => optionsIn(figure).last().click();
 const slide: Move = (figure) => sliderIn(figure).press('End');
-const press = (name: string): Move => (figure) => figure.getByRole('button', { name }).first().click();
+const press =
+  (name: string): Move =>
+  (figure) =>
+    figure.getByRole('button', { name }).first().click();
 
 /** The run may stop by itself first, so the pause is pressed from within the page, if it is still there. */
 const pause: Move = async (figure) => {
-  await figure.getByRole('button', { name: /^(Play|Replay)$/ }).last().click();
+  await figure
+    .getByRole('button', { name: /^(Play|Replay)$/ })
+    .last()
+    .click();
   await figure.evaluate(async (element) => {
     for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
     element.querySelector<HTMLElement>('[aria-label=Pause]')?.click();
@@ -24,11 +30,12 @@ const pause: Move = async (figure) => {
 
 /** For each kind: a figure, and the moves that only it has. */
 const kinds: Record<string, [link: string, ...Move[]]> = {
+  'a run to watch': ['build-a-lock.html#line'],
   'a question': ['lease.html#guess', answer],
   'a press': ['lease.html#renewal', choose],
   'a switch': ['lease.html#freeze', press('Freeze'), press('Wake')],
   'a slider': ['lease.html#length', slide],
-  'a choice of values': ['latency-aware-cache.html#test', choose],
+  'a choice of values': ['kazoo-retry.html#pool', choose],
   'a choice of fixes': ['lease.html#fixes', choose, slide],
   'a primer': ['how-sessions-work.html#countdown', press('Freeze')],
   'a primer’s question': ['how-locks-work.html#two-workers', answer],
@@ -73,18 +80,24 @@ async function expectLinks(browser: Browser, figure: Locator, ...moves: Move[]):
   }
 }
 
-const inOne = (...moves: Move[]): Move => async (figure) => {
-  for (const move of moves) {
-    await move(figure);
-    await untilAtRest(figure);
-  }
-};
+const inOne =
+  (...moves: Move[]): Move =>
+  async (figure) => {
+    for (const move of moves) {
+      await move(figure);
+      await untilAtRest(figure);
+    }
+  };
 const leaveAlone = inOne();
 
-test('a link opens an answered question, and a primer that was only stepped', { tag: '@ci' }, async ({ page, browser }) => {
-  await expectLinks(browser, await openFigure(page, 'lease.html#guess'), inOne(answer, stepBack));
-  await expectLinks(browser, await openFigure(page, 'how-sessions-work.html#countdown'), step);
-});
+test(
+  'a link opens an answered question, and a primer that was only stepped',
+  { tag: '@ci' },
+  async ({ page, browser }) => {
+    await expectLinks(browser, await openFigure(page, 'lease.html#guess'), inOne(answer, stepBack));
+    await expectLinks(browser, await openFigure(page, 'how-sessions-work.html#countdown'), step);
+  },
+);
 
 for (const [kind, [link, ...moves]] of Object.entries(kinds)) {
   test(`a link opens ${kind} that is untouched, or only stepped`, async ({ page, browser }) => {

@@ -59,8 +59,6 @@ export class FigureSource implements BeatSource {
   /** The take whose comparisons are being simulated. */
   #comparing: ShownTake | undefined;
   #hasActed: boolean;
-  /** The reader has put the cursor where it is. */
-  #hasSought = false;
   #isDone = false;
   #isActive = false;
   #isConcluded = false;
@@ -128,7 +126,6 @@ export class FigureSource implements BeatSource {
   /** Goes from sentence to sentence, so that every step has something to say. */
   step(by: 1 | -1): RunEvent {
     const { run, take } = this.#shown!;
-    this.#hasSought = true;
     if (take.stops.length === 0 && !take.stage.clock) return this.#judge(run.step(by));
     const distanceTo = (moment: RunMoment): number => run.screenMsUntil(moment) * by;
     const moments: RunMoment[] = [...take.stops, ...(take.wait ? [take.wait] : [])];
@@ -139,7 +136,6 @@ export class FigureSource implements BeatSource {
   }
 
   seek(atMs: number): RunEvent {
-    this.#hasSought = Number.isFinite(atMs);
     return this.#judge(this.#shown!.run.seek(atMs));
   }
 
@@ -161,7 +157,6 @@ export class FigureSource implements BeatSource {
 
   press(press: BeatPress): RunChange {
     const { script } = this.#beat;
-    this.#hasSought = press.is === 'scrub';
     this.#hasActed ||= press.is !== 'scrub';
     switch (press.is) {
       case 'scrub':
@@ -218,7 +213,6 @@ export class FigureSource implements BeatSource {
     // Any move of the cursor would count as a choice of this run.
     if (formatMoment(run.moment) === formatMoment(moment))
       return opened.type === 'started' ? { type: 'moved' } : opened;
-    this.#hasSought = true;
     return this.#judge(run.goToLinked(moment));
   }
 

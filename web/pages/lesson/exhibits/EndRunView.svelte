@@ -53,6 +53,10 @@
     .open .picture {
       height: clamp(230px, 50svh - 135px, 300px);
     }
+    /* A stage keeps room above it for a caption, which most runs don't need while they rest. */
+    .run:not(.open) :global(.beat-stage > .picture:not(:has(.above))) {
+      margin-top: 8px;
+    }
     /* The result has a line of its own, so that a longer one doesn't move the slider under the reader's finger. */
     .open b {
       display: block;

@@ -26,7 +26,7 @@
 <div class="ending wide" class:open={isOpen}>
   <Unit {id} task={heading} {experiment} isPassive>
     {#snippet framed({ link })}
-      <figcaption id="{id}-task">{withUnbrokenTimes(heading)}</figcaption>
+      <p class="rule" id="{id}-task">{withUnbrokenTimes(heading)}</p>
       <div class="runs" data-verdict>{@render children()}</div>
       {#if tools}<div class="tools">{@render link()}{@render tools()}</div>{/if}
     {/snippet}
@@ -46,6 +46,7 @@
   .ending.open {
     height: auto;
   }
+  /* The class is repeated to outrank the frame that a figure has elsewhere. */
   .ending > :global(figure.unit.unit.unit) {
     display: flex;
     flex: 1;
@@ -57,7 +58,7 @@
     padding: 0;
     overflow: visible;
   }
-  figcaption {
+  .rule {
     border-left: 4px solid var(--holds);
     padding-left: 0.8em;
     font: 620 26px/1.27 var(--serif);
@@ -86,7 +87,7 @@
     .ending > :global(figure.unit.unit.unit) {
       scroll-margin-top: 8px;
     }
-    figcaption {
+    .rule {
       font-size: 18px;
       line-height: 1.25;
     }

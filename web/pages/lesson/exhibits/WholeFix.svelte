@@ -10,7 +10,7 @@
 <div class="whole-fix" role="group" aria-label="What changed">
   <p class="title" aria-hidden="true">What changed</p>
   {#each changes as { name, lines }, at (at)}
-    {#if changes.length > 1}<p class="name">{name}</p>{/if}
+    {#if changes.length > 1}<p class="owner">{name}</p>{/if}
     <CodePanel><Listing rows={lines.map((line) => ({ line }))} /></CodePanel>
   {/each}
 </div>
@@ -27,7 +27,7 @@
   .title {
     font-weight: 650;
   }
-  .name {
+  .owner {
     color: var(--soft);
   }
 </style>
