@@ -8,6 +8,7 @@ import {
   arrowhead,
   baseline,
   centreOf,
+  clamp,
   curve,
   drawTag,
   frameOf,
@@ -53,7 +54,9 @@ function slotOf(scene: Scene, { id, sessions }: ZooKeeperBox, owner: string): Bo
     return { ...row, x: row.x + arcRoom, width: row.width - right - arcRoom };
   }
   const bottom = cell.y + cell.height - (sessions.length > 0 ? lowDialRoom : 0) - 4;
-  const height = Math.min(76, bottom - cell.y - sizes.head - (cell.height > 70 ? 8 : 0));
+  const free = bottom - cell.y - sizes.head;
+  // A ticket grows past its usual height only once the arcs above it have their room.
+  const height = Math.min(clamp(free - arcRoom, 76, 104), free - (cell.height > 70 ? 8 : 0));
   return { ...inset(cell, 4, 0), y: bottom - height, height };
 }
 
@@ -85,7 +88,12 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
     const y = centreOf(box)[1];
     const used = writeFitting(scene, [ticket.title], [room.x, baseline(y, size)], title);
     const lettering = { look, size: 13, width: room.width - used - 6 };
-    writeFitting(scene, [...texts, ''], [room.x + room.width, baseline(y, 13), 'end'], lettering);
+    writeFitting(
+      scene,
+      [...texts, isBlocking ? 'stuck' : ''],
+      [room.x + room.width, baseline(y, 13), 'end'],
+      lettering,
+    );
     return;
   }
   const hasDetail = isTall && ticket.detail !== '' && textWidth(ticket.detail, 13) <= room.width * 1.1;

@@ -60,9 +60,10 @@ export function planStage(
   const free = code || stage.steps.length > 0 ? Math.max(squeezed, height - lower - gap) : height;
   const isTight = isPhone || (!isAcross && tiersHeight(stage, roomy, width, wireLengths.fair) > free);
   const tallest = stage.isStory ? tallestInStory : tallestAcross;
-  const most = isAcross
-    ? tallest
-    : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest) + sum(growthOf(stage));
+  const most =
+    isAcross || (stage.isStory && drawing?.framesInRows)
+      ? tallest
+      : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest) + sum(growthOf(stage));
   const system = { x: 0, y: Math.max(0, free - most) / 2, width, height: Math.min(free, most) };
   const under = { x: 0, y: system.y + system.height + gap, width: listingWidth, height: lower };
   const placed = listings.place(under);
