@@ -11,7 +11,6 @@ import {
   type EnsembleSettings,
 } from '../../core/simulator/scenario/scenario.ts';
 import type { StoryScene } from '../../core/pictures/stage/read/cast.ts';
-import { generatedCode } from '../../core/pictures/stage/read/generated/listings.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incidents/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
@@ -28,8 +27,6 @@ export interface Lesson extends Model {
   topic: string;
   /** Reading time. */
   minutes: number;
-  /** Of the code on its stage; Python by default. A lesson with an exercise is in JavaScript. */
-  language?: 'javascript' | undefined;
   scene?: (Omit<StoryScene, 'drawing'> & { drawing?: DrawingChoice }) | undefined;
   /** Incident reports on this topic link to the lesson. */
   explains?: IncidentTopic | undefined;
@@ -161,18 +158,7 @@ interface LessonParts<K extends string, C extends string>
     EditionParts<K, C>,
     Pick<
       Lesson,
-      | 'id'
-      | 'title'
-      | 'topic'
-      | 'question'
-      | 'path'
-      | 'turns'
-      | 'explains'
-      | 'language'
-      | 'code'
-      | 'scene'
-      | 'readLog'
-      | 'sources'
+      'id' | 'title' | 'topic' | 'question' | 'path' | 'turns' | 'explains' | 'code' | 'scene' | 'readLog' | 'sources'
     > {
   /** `omniscient` if the run does something that can't be done to a real ensemble. Defaults to `client`. */
   vantage?: Model['vantage'];
@@ -231,7 +217,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     ...(parts.turns && { turns: parts.turns }),
     topic: parts.topic,
     minutes: parts.minutes ?? 6,
-    code: parts.code ?? generatedCode(parts.language),
+    code: parts.code,
     scene: parts.scene,
     explains: parts.explains,
     readLog: parts.readLog,
