@@ -1,12 +1,14 @@
 /**
  * Plays every lesson and primer, and looks for text that is cut, covered or crossed, in each figure, option and recording at
- * rest. Each figure also has to fit the screen, axe has to find nothing, and the keyboard has to reach the end.
+ * rest. No listing may be clipped or empty, in a figure or in the prose.
+ * Each figure also has to fit the screen, axe has to find nothing, and the keyboard has to reach the end.
  * `-g ID` picks one story. With `SCREENSHOTS=1`, each screen that has a new defect is saved with the test's results.
  */
 import { expect, test, type Page } from 'playwright/test';
 import { lessons } from '../../lessons/index.ts';
 import { primers } from '../../lessons/primers.ts';
 import { sampleOf } from '../suite/sampled.ts';
+import { codeDefects } from './code-defects.ts';
 import { card, goToTheEnd, inEachUnit, openWhole, optionsIn, playFigure, untilAtRest } from './column-page.ts';
 import { illegibleText } from './labels.ts';
 import { useOurFonts, watchForTrouble } from './page.ts';
@@ -14,7 +16,7 @@ import { storiesOn } from './stories-on-screens.ts';
 import { violations } from './violations.ts';
 
 const laptop = { width: 1280, height: 800 };
-const screens = { phone: { width: 360, height: 740 }, laptop };
+const screens = { 'small phone': { width: 360, height: 740 }, phone: { width: 390, height: 760 }, laptop };
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -35,7 +37,7 @@ for (const { id, name, viewport } of storiesOn(screens))
 for (const { id } of sampleOf([...primers, ...lessons], 1))
   test(`${id} is finished by keyboard`, async ({ page }) => {
     const trouble = watchForTrouble(page);
-    await page.setViewportSize(screens.phone);
+    await page.setViewportSize(screens['small phone']);
     await page.goto(`${id}.html`);
     await goToTheEnd(page);
     await page.goto('index.html');
@@ -59,10 +61,12 @@ async function defectsInColumn(page: Page, lesson: string): Promise<string[]> {
     // The new case, the exercise and the ending may be longer than the screen.
     const hasToFit = (await figure.locator('> .figure').count()) > 0;
     async function measure(stop: string): Promise<void> {
-      const found = await illegibleText(page, `#app #${id}`);
+      const found = [...(await illegibleText(page, `#app #${id}`)), ...(await codeDefects(figure))];
       const excess = Math.floor((await figure.boundingBox())!.height - page.viewportSize()!.height);
       await note(hasToFit && excess > 0 ? [`it is ${excess} px too tall`, ...found] : found, id, stop);
     }
+    await untilAtRest(figure);
+    await measure('as read');
     await playFigure(figure, (stop) => measure(`stop ${stop}`));
     for (const [at, option] of (await optionsIn(figure).all()).entries()) {
       if ((await option.getAttribute('aria-pressed')) === 'true') continue;
@@ -77,6 +81,8 @@ async function defectsInColumn(page: Page, lesson: string): Promise<string[]> {
     await untilAtRest(figure);
     await measure('recordings');
   });
+  for (const block of await page.locator('#app :is(.program, .tested-code, pre):not(figure *, .tested-code *)').all())
+    await note(await codeDefects(block), 'prose', 'at rest');
   return [...defects.values()];
 }
 
@@ -97,6 +103,23 @@ test('the measure finds each kind of defect, and passes a label whose backdrop h
     '“struck” is crossed (page)',
     '“hidden” is covered (page)',
     '“pressed” is covered (page)',
+  ]);
+});
+
+test('the measure finds a listing that is empty, and code that is clipped, scrolled away or small', async ({
+  page,
+}) => {
+  const line = (text: string) => `<div class="code-text"><code style="font: inherit">${text}</code></div>`;
+  await page.setContent(`<!doctype html><div class="lines">${line('whole()')}</div>
+    <div tabindex="0" style="height: 20px; overflow: auto">${line('first()')}${line('below()')}</div>
+    <div style="width: 30px; overflow: hidden">${line('farTooWide()')}</div>
+    <div style="font-size: 12px">${line('small()')}</div>
+    <div class="code-panel">${line('')}</div>`);
+  expect(await codeDefects(page.locator('body'))).toEqual([
+    'a listing is empty',
+    '“below()” is clipped',
+    '“farTooWide()” is clipped',
+    '“small()” is 12 px',
   ]);
 });
 

@@ -120,7 +120,14 @@ function lineInView(scene: Scene, box: CodeOwner, blame: StageListing['blame']):
         box,
       )
     );
-  if (box.kind !== 'card') return blamed ?? 0;
+  if (box.kind !== 'card')
+    return (
+      blamed ??
+      Math.max(
+        0,
+        box.listing.lines.findIndex(({ changed }) => changed),
+      )
+    );
   if (isStream(scene, box))
     return (
       blamed ??
