@@ -2,6 +2,7 @@
 import { expect, test } from 'playwright/test';
 import { route } from '../../lessons/extras/route.ts';
 import { nextLink, openFigure, untilAtRest } from './column-page.ts';
+import { illegibleText } from './labels.ts';
 import { useOurFonts, watchForTrouble } from './page.ts';
 import { storiesOn } from './stories-on-screens.ts';
 
@@ -32,6 +33,7 @@ for (const { id, name, viewport } of storiesOn(screens))
         expect(height).toBeGreaterThanOrEqual(leastPicturePx);
         expect(y + height).toBeLessThanOrEqual(card.y);
       }
+      expect(await illegibleText(page, '#app #end')).toEqual([]);
       expect(trouble).toEqual([]);
     },
   );

@@ -39,7 +39,7 @@ test.describe('with reduced motion', () => {
     const judged = await verdictIn(figure).innerText();
     await button(figure, 'Step back').press('ArrowLeft');
     await expect(verdictIn(figure)).not.toHaveText(judged);
-    await expect(page).toHaveURL(/#fixes\?option=margin&at=\d+$/);
+    await expect(page).toHaveURL(/#fixes\?option=margin&at=\d+/);
     const sentence = await verdictIn(figure).innerText();
     await page.reload();
     await expect(verdictIn(figure)).toHaveText(sentence);

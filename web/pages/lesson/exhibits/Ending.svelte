@@ -81,7 +81,8 @@
   }
   @media (width <= 700px) {
     .ending {
-      height: clamp(620px, 100svh - 16px, 820px);
+      /* On a shorter screen the card has to give way, because the drawings can't shrink any further. */
+      height: clamp(744px, 100svh - 16px, 820px);
       margin-block: 12px 40px;
     }
     .ending > :global(figure.unit.unit.unit) {
