@@ -5,7 +5,7 @@ import { caption, watchForTrouble } from './page.ts';
 /** A bundler may put a module into any file, so each is recognized by a string that only it contains. */
 const markers = {
   'cascade builder': 'leaves:',
-  'cascade painter': 'of them retries',
+  'cascade painter': 'budget spent',
   'doorway builder': 'usesZooKeeper:',
   'doorway painter': 'Local limits',
   'election builder': 'has resigned',

@@ -29,7 +29,7 @@ const knobs = {
   patienceMs: ms('A customer leaves after', 3000, { min: 1000, max: 30_000, step: 500 }),
   workers: {
     ...count('Workers (0: only Ana’s shop)', 0, { min: 0, max: 36 }, 'workers'),
-    plainLabel: 'Workers',
+    plainLabel: 'Pool',
     needs: 'workers',
   },
   backOffMs: { ...ms('Average sleep', 8000, { min: 500, max: 60_000, step: 500 }), needs: 'workers' },

@@ -74,7 +74,7 @@ export default lesson({
   topic: 'Retry storms',
   question: 'The model is briefly slow. When does the app recover?',
   path: 'Overload',
-  minutes: 11,
+  minutes: 12,
   code,
   knobs,
   cast: asking(),

@@ -49,7 +49,7 @@ export default lesson({
   vantage: 'omniscient',
   code,
   knobs: {
-    poolSize: count('Workers', 24, { min: 2, max: 30 }, 'workers'),
+    poolSize: { ...count('Workers', 24, { min: 2, max: 30 }, 'workers'), plainLabel: 'Pool' },
     longTasks: count('Tasks left', 8, { min: 0, max: 30 }, 'tasks'),
     sleepMs: ms('An idle worker sleeps for', 1000, { min: 100, max: 60_000, step: 100 }),
     capacity: count('ZooKeeper answers', 50, { min: 50, max: 500, step: 10 }, 'requests a second'),

@@ -10,12 +10,12 @@ import {
   type ProgramCode,
 } from '../../../core/pictures/stage/read/code/listing.ts';
 import { listing, type Printed } from '../../kit/code/listing.ts';
-import { blocking, noRetries, page, timingOut, worker } from './printed.ts';
+import { bareWorker, bareWorkerTimingOut, blocking, noRetries, page, timingOut, worker } from './printed.ts';
 
 /** kazoo's retry, and under it the worker or the page that calls it. */
 export const code: ChooseCode = (program) => {
   const retry = inputOf(program.own, 'kazooRetry');
-  if (!retry) return undefined;
+  if (!retry) return bareWorkerOf(program);
   const { totalCalls, deadlineMs } = retry;
   const timeoutMs = inputOf(program.own, 'callTimeout')?.totalMs;
   const file: Printed<'deadline' | 'read' | 'timeout'> =
@@ -35,6 +35,16 @@ function callerOf({ own }: Program): ProgramCode {
   return listing('poller', worker, {
     sleep: { literals: [0.5, 1.5].map((share) => (share * poller.backOffMs) / 1000) },
   });
+}
+
+/** The workers around Ana's shop call ZooKeeper without a retry. */
+function bareWorkerOf({ own }: Program): ProgramCode | undefined {
+  const poller = inputOf(own, 'poller');
+  if (!poller) return undefined;
+  const timeoutMs = inputOf(own, 'callTimeout')?.totalMs;
+  const sleep = { literals: [poller.backOffMs / 1000] };
+  if (timeoutMs === undefined) return listing('poller', bareWorker, { sleep });
+  return listing('poller', bareWorkerTimingOut, { sleep, timeout: { literals: [timeoutMs / 1000] } });
 }
 
 function givesUp({ from, effects }: Step): boolean {

@@ -1,6 +1,31 @@
 // Generated from the files beside it by `npm run listings`.
 import type { Printed } from '../../kit/code/listing.ts';
 
+export const bareWorker: Printed<'sleep'> = {
+  language: 'python',
+  lines: [
+    {"text":"while True:"},
+    {"text":"    try:"},
+    {"text":"        work(zk.get_children(\"/\"))","at":["poller:asking","poller:working"]},
+    {"text":"    except Exception:"},
+    {"text":"        log.exception(\"Backing off\")"},
+    {"text":"        sleep(15)","at":["poller:backingOff"],"name":"sleep"},
+  ],
+};
+
+export const bareWorkerTimingOut: Printed<'timeout' | 'sleep'> = {
+  language: 'python',
+  lines: [
+    {"text":"while True:"},
+    {"text":"    try:"},
+    {"text":"        call = zk.get_children_async(\"/\")"},
+    {"text":"        work(call.get(timeout=0.4))","at":["poller:asking","poller:working"],"name":"timeout"},
+    {"text":"    except Exception:"},
+    {"text":"        log.exception(\"Backing off\")"},
+    {"text":"        sleep(15)","at":["poller:backingOff"],"name":"sleep"},
+  ],
+};
+
 export const blocking: Printed<'deadline' | 'read'> = {
   language: 'python',
   lines: [

@@ -30,12 +30,12 @@ test('the window shows the rate at which the breaker opens, and a fallback answe
   expect(Number(fresh) + Number(cached)).toBe(100);
 });
 
-test('the library’s jar is empty exactly when its budget refuses a retry', () => {
+test('the library’s budget is shown as spent exactly when it refuses a retry', () => {
   const { trace, stage, at } = staged(storm, 'both', { perSecond: 1 });
   const retries = stepsOf(trace).filter(({ to, event }) => to === 'counting' && Number(event['attempt']) > 1);
   const areRefused = retries.map(({ effects }) => textOf(effects[0]!['outcome'], 'error') === 'overBudget');
   expect(new Set(areRefused).size).toBe(2);
-  expect(retries.map(({ atMs, seq }) => at({ atMs, seq: seq - 1 }).includes(' 0 tokens'))).toEqual(areRefused);
+  expect(retries.map(({ atMs, seq }) => at({ atMs, seq: seq - 1 }).includes(' afford 0 retries'))).toEqual(areRefused);
   expect(stage.wires.map(({ between }) => between)).toContainEqual(['library', 'the-model']);
 });
 

@@ -13,9 +13,11 @@ import type { Run } from '../../../core/pictures/stage/read/run.ts';
 import type { InputOf } from '../../../core/machines/catalogue.ts';
 import { numberOf, textOf } from '../../../core/trace/fields.ts';
 import { type CascadeCall, type CascadeLayer, longestHopMs, type StageCascade } from './data.ts';
+import { crowdSteps } from './crowd-steps.ts';
 
 const builder: DrawingBuilder<StageCascade> = {
   needsOnlyPlayedPart: true,
+  summarize: crowdSteps,
   stream(stage, run, _options, speed) {
     const data = cascadeOf(stage, run);
     // It draws its own calls.
@@ -33,14 +35,10 @@ function cascadeOf(stage: Stage, run: Run): StageCascade | undefined {
   const hasQueue = service.parts.some((part) => part.is === 'slots' && part.queue);
   if (!hasQueue || layers.length === 0 || layers.length < cards.length) return undefined;
   // A call is drawn before it reaches the service.
-  const untilMs = stage.steps.at(-1)!.atMs + longestHopMs * layers.length;
+  const untilMs = stage.steps.at(-1)!.atMs + longestHopMs * (layers.length + 1);
   const calls = callsAt(run, service.id, layers, untilMs);
   if (!calls) return undefined;
-  const questions = Object.keys(ownedBy(callers.members, run.actors))
-    .flatMap((address) => requestsIn(stepsOf(run.trace, address)))
-    .map((call): CascadeCall => {
-      return { fromMs: call.fromMs, toMs: call.toMs, outcome: isAnswered(call) ? 'answered' : 'failed' };
-    });
+  const questions = Object.keys(ownedBy(callers.members, run.actors)).flatMap((address) => questionsOf(run, address));
   return {
     callers: callers.id,
     service: service.id,
@@ -50,6 +48,17 @@ function cascadeOf(stage: Stage, run: Run): StageCascade | undefined {
     capacity: capacityOf(run, service.id),
     waitingRoom: numberOf(run.actors[service.id]?.input, 'waitingRoom'),
   };
+}
+
+/** The question of a caller who leaves has timed out, whatever becomes of it later. */
+function questionsOf({ trace }: Run, address: string): CascadeCall[] {
+  const steps = stepsOf(trace, address);
+  const leftMs = steps.find(({ to }) => to === 'gone')?.atMs ?? Infinity;
+  return requestsIn(steps).map((call): CascadeCall => {
+    const { fromMs, toMs } = call;
+    if (leftMs !== Infinity) return { fromMs, toMs: leftMs, outcome: 'timedOut' };
+    return { fromMs, toMs, outcome: isAnswered(call) ? 'answered' : 'failed' };
+  });
 }
 
 /** Limitation: the service has one worker. */
@@ -74,17 +83,17 @@ function layerOf(run: Run, { id, kind, members }: StageBox): CascadeLayer | unde
 /** Limitation: it follows only a budget that calls earn, not one that answers do. */
 function budgetAt({ trace, actors }: Run, address: string): CascadeLayer['budget'] {
   const { budget } = actors[address]!.input as InputOf<'retryBudget'>;
-  const tokens: Track<number> = [];
+  const retries: Track<number> = [];
   const denied: Track<number> = [];
   let balance = openingBalance(budget);
   for (const step of stepsOf(trace, address)) {
     const entry = (numberOf(step.event, 'attempt') ?? 1) > 1 ? 'retry' : 'request';
     if (emits(step, 'call')) balance = applyToBudget(budget, balance, entry, step.atMs);
-    setValue(tokens, step, tokensLeft(budget, balance, step.atMs) / budget.perRetry);
+    setValue(retries, step, tokensLeft(budget, balance, step.atMs) / budget.perRetry);
     if (step.effects.some((effect) => errorIn(effect) === 'overBudget'))
       setValue(denied, step, (latest(denied) ?? 0) + 1);
   }
-  return { tokens, denied };
+  return { retries, denied };
 }
 
 /** @returns undefined if a call hasn't come through every layer. */

@@ -5,9 +5,11 @@ import { type Instant, type Track, valueAt } from '../../../core/pictures/stage/
 /**
  * Layers that each retry the next, drawn as a tree with a branch for each try. It replaces their cards and wires.
  *
- *                        ╭─ try 2 ─<
- *   callers ──question──▶┼─ try 1 ─<   one leaf for each call that a question can cause ──▶ service
- *                        ╰─ try 3 ─<
+ *            callers
+ *      ╭────────┼────────╮
+ *    try 2    try 1    try 3
+ *    ╭─┼─╮    ╭─┼─╮    ╭─┼─╮     one leaf for each call that a question can cause
+ *       the service's queue
  */
 export interface StageCascade {
   /** Boxes. */
@@ -32,8 +34,8 @@ export interface CascadeLayer {
   limit: number;
   /** How long it waits for each try, if it has a timeout. */
   timeoutMs?: number | undefined;
-  /** The retries that it can afford, and those that it has been denied. */
-  budget?: { tokens: Track<number>; denied: Track<number> } | undefined;
+  /** How many retries it can afford, and how many it has been denied. */
+  budget?: { retries: Track<number>; denied: Track<number> } | undefined;
 }
 
 export interface CascadeCall {
@@ -45,6 +47,37 @@ export interface CascadeCall {
 
 /** In the run's time: the longest that a call is drawn on its way from one layer to the next. */
 export const longestHopMs = 500;
+
+export function hasCrowd({ questions }: StageCascade): boolean {
+  return questions.length > 1;
+}
+
+/** @returns undefined if the layer has no budget. */
+export function retriesLeft({ budget }: CascadeLayer, now: Instant): number | undefined {
+  return budget && Math.floor(valueAt(budget.retries, now) ?? 0);
+}
+
+export interface Page {
+  outcome: CascadeCall['outcome'] | 'waiting';
+  waitedMs: number;
+}
+
+/** A page keeps its last answer until the next question has waited for this long, so that it doesn't flicker. */
+const noticedMs = 1000;
+
+/** @returns what one user sees, who asks the first question, and after each question the next one that anybody asks. */
+export function pageAt({ questions }: StageCascade, now: Instant): Page | undefined {
+  let page: Page | undefined;
+  let freeMs = 0;
+  for (const question of questions.slice(0, madeBy(questions, now.atMs))) {
+    if (question.fromMs < freeMs) continue;
+    const outcome = outcomeAt(question, now);
+    const waitedMs = Math.min(now.atMs, question.toMs) - question.fromMs;
+    if (!page || outcome !== 'waiting' || waitedMs >= noticedMs) page = { outcome, waitedMs };
+    freeMs = question.toMs;
+  }
+  return page;
+}
 
 /** @returns how many leaves there are on each branch of a layer. */
 export function leavesPerBranch({ layers }: Pick<StageCascade, 'layers'>, depth: number): number {

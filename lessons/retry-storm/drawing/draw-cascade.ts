@@ -1,71 +1,60 @@
-/** The layers of a cascade: a column each, through which the tries fan out. A branch is dotted until a call takes it. */
+/** The layers of a cascade: a row each, through which the tries fan out. A branch is dotted until a call takes it. */
 import { range } from '../../../core/collections/range.ts';
-import { type Box, textWidth } from '../../../core/pictures/shapes/shape.ts';
 import type { Point } from '../../../core/pictures/shapes/canvas.ts';
+import { px } from '../../../core/pictures/shapes/shape.ts';
 import { drawPlate } from '../../../core/pictures/stage/paint/draw-card.ts';
-import { courseThrough } from '../../../core/pictures/stage/paint/wires/draw-flights.ts';
-import { drawStrand } from '../../../core/pictures/stage/paint/wires/draw-wires.ts';
 import { wasteTone } from '../../../core/pictures/stage/paint/parts/work.ts';
-import { roomsOf } from '../../../core/pictures/stage/paint/rooms.ts';
+import { ease, mix } from '../../../core/pictures/stage/paint/pen.ts';
 import {
   baseline,
-  type DrawBoxes,
   boxesOfKind,
-  centreOf,
   clamp,
+  type DrawBoxes,
   frameOf,
-  middleOf,
   type Scene,
   writeFitting,
-  writeStretched,
 } from '../../../core/pictures/stage/paint/scene.ts';
 import type { CardBox } from '../../../core/pictures/stage/stage.ts';
-import { valueAt } from '../../../core/pictures/stage/track.ts';
-import { counted, formatCount } from '../../../core/text/count.ts';
+import { counted } from '../../../core/text/count.ts';
 import { capitalize } from '../../../core/text/sentence.ts';
 import {
   type CascadeCall,
-  type CascadeLayer,
   callsMade,
+  hasCrowd,
   leavesPerBranch,
   longestHopMs,
   madeBy,
   outcomeAt,
+  retriesLeft,
   type StageCascade,
 } from './data.ts';
-import { drawBacklog, drawQuestions } from './draw-ends.ts';
-import { drawJar } from './draw-jar.ts';
+import { drawService } from './draw-service.ts';
+import { drawUsers } from './draw-users.ts';
 
 /** A branch is lit for this long after a call, in the run's time. */
 const litMs = 8000;
-/** How long a call is drawn crossing one layer: on screen, and at most in the run. */
-const hop = { screenMs: 170, longestMs: longestHopMs };
-/** The share of a column's height that a budget's jar takes. */
-const jarShare = 0.38;
-/** The room for a leaf, at the right of the last layer. */
-const leafWidth = 9;
-/** In a lower column, a branch would cross large words under it. */
-const lowColumn = 230;
-/** In a narrower column, large words would reach its edge. */
-const narrowColumn = 100;
+/** On screen, how long a call takes to cross one layer. */
+const hopScreenMs = 170;
 
 interface Tree {
   /** Between two leaves. */
   pitch: number;
-  /** For each leaf, the way to it: from the callers, through a fork in each layer. */
+  /** For each leaf, the way to it: from the root, through a fork in each layer. */
   ways: Point[][];
-  /** Between the layers' headings and their counts. */
-  room: Box;
+  /** The width at the left of each layer that is kept for its words. */
+  gutter: number;
 }
 
 /** Draws each box, and dims it unless the story points at it. */
 export function drawCascade(scene: Scene, cascade: StageCascade, drawBoxes: DrawBoxes): void {
   const tree = treeOf(scene, cascade);
-  drawBoxes(boxesOfKind(scene.stage, 'panel'), (_, panel) =>
-    (panel.id === cascade.service ? drawBacklog : drawQuestions)(scene, cascade, panel),
-  );
+  let surfaceY = 0;
+  drawBoxes(boxesOfKind(scene.stage, 'panel'), (_, panel) => {
+    if (panel.id === cascade.service) surfaceY = drawService(scene, cascade, panel);
+    else drawUsers(scene, cascade);
+  });
   drawBoxes(boxesOfKind(scene.stage, 'card'), (_, card) => drawLayer(scene, cascade, tree, card));
-  drawCalls(scene, cascade, tree);
+  drawCalls(scene, cascade, tree, surfaceY);
 }
 
 /** @returns for each try, how far from the middle it runs. The first goes straight on, so calls that work make one line. */
@@ -76,64 +65,61 @@ function offsetsOf(limit: number): number[] {
 }
 
 function treeOf(scene: Scene, cascade: StageCascade): Tree {
-  const { layers, leaves, callers } = cascade;
+  const { layers, leaves } = cascade;
   const frames = layers.map(({ box }) => frameOf(scene, box));
   const first = frames[0]!;
-  const head = scene.plan.isTight ? 42 : 60;
-  const room = { ...first, y: first.y + head, height: first.height - head - (scene.plan.isTight ? 24 : 32) };
-  const height = room.height * (layers.some(({ budget }) => budget) ? 1 - jarShare : 1);
-  const pitch = Math.min(room.height / 8, height / leaves.length);
-  const middle = room.y + Math.min(room.height / 2, height - (pitch * leaves.length) / 2);
+  const gutter = first.width > 420 ? 132 : 104;
+  const width = first.width - gutter - 8;
+  const pitch = width / Math.max(5, leaves.length);
+  const root: Point = [first.x + gutter + width / 2, first.y + 1];
   const ways = leaves.map((_, leaf) => {
-    let y = middle;
+    let [x] = root;
     const forks = layers.map(({ limit }, depth): Point => {
       const span = leavesPerBranch(cascade, depth);
-      const { x, width } = frames[depth]!;
-      y += offsetsOf(limit)[Math.floor(leaf / span) % limit]! * span * pitch;
-      return [x + width - (depth === layers.length - 1 ? leafWidth : 0), y];
+      const { y, height } = frames[depth]!;
+      x += offsetsOf(limit)[Math.floor(leaf / span) % limit]! * span * pitch;
+      return [x, y + height - (depth === layers.length - 1 ? 7 : 0)];
     });
-    const source = frameOf(scene, callers);
-    return [[source.x + source.width, middle] satisfies Point, ...forks];
+    return [root, ...forks];
   });
-  return { pitch, ways, room };
+  return { pitch, ways, gutter };
+}
+
+/** @param legs how many legs of the way lie behind the point; it may be a fraction. */
+function pointOn(way: readonly Point[], legs: number): Point {
+  const leg = clamp(Math.floor(legs), 0, way.length - 2);
+  const along = (part: number): Point => mix(way[leg]!, way[leg + 1]!, part);
+  return [along(ease(legs - leg))[0], along(legs - leg)[1]];
 }
 
 function drawLayer(scene: Scene, cascade: StageCascade, tree: Tree, card: CardBox): void {
-  const { pen, plan, now } = scene;
   const depth = cascade.layers.findIndex(({ box }) => box === card.id);
-  const { limit, budget } = cascade.layers[depth]!;
+  const layer = cascade.layers[depth]!;
   const frame = frameOf(scene, card.id);
-  const column = { ...tree.room, x: frame.x };
-  const x = middleOf(frame);
-  const headY = centreOf(roomsOf(scene, card).head)[1] + 1;
-  const footY = (column.y + column.height + frame.y + frame.height) / 2;
-  const size = plan.isTight ? 13 : 17;
-  const name = capitalize(card.name);
-  const calls = callsMade(cascade, depth, now);
-  drawPlate(scene, card, frame, false);
-  writeStretched(scene, name, [x, baseline(headY, size), 'middle'], {
-    look: plan.isTight ? 'ink' : 'strong ink',
-    size,
-    width: Math.min(frame.width - 4, textWidth(name, size) * 0.92),
-  });
-  pen.text(limit > 1 ? 'strong ink' : '', [x, headY + size + 6], counted(limit, 'tries'), size + 2);
-  // With many questions, only the total that reaches the service matters.
-  if (cascade.questions.length <= 1 || depth === cascade.layers.length - 1)
-    writeFitting(scene, [counted(calls, 'calls'), formatCount(calls)], [x, baseline(footY, size), 'middle'], {
-      look: 'strong calls',
-      size,
-      width: frame.width - 4,
+  const left = retriesLeft(layer, scene.now);
+  const tone = left === 0 ? 'waits' : 'holds';
+  const size = tree.gutter > 120 ? 16 : 13;
+  const lines = [{ texts: [`${capitalize(card.name)} ×${layer.limit}`], look: 'strong ink' }];
+  if (left !== undefined)
+    lines.push({
+      texts: left === 0 ? ['budget spent'] : [`budget: ${counted(left, 'retries')}`, `budget: ${left}`],
+      look: `strong ${tone}`,
     });
+  else if (!hasCrowd(cascade) && frame.height > 2 * size + 6)
+    lines.push({ texts: [counted(callsMade(cascade, depth, scene.now), 'calls')], look: 'strong calls' });
+  drawPlate(scene, card, frame, false);
+  for (const [line, { texts, look }] of lines.entries()) {
+    const y = frame.y + frame.height / 2 + (line - (lines.length - 1) / 2) * (size + 2);
+    writeFitting(scene, texts, [frame.x + 8, baseline(y, size)], { look, size, width: tree.gutter - 8 });
+  }
   drawBranches(scene, cascade, tree, depth);
-  if (depth === 0) drawMostCalls(scene, cascade, column);
   if (depth === cascade.layers.length - 1) drawLeaves(scene, cascade, tree);
-  if (budget) drawTolls(scene, cascade, tree, depth, drawBudget(scene, budget, column));
+  if (left !== undefined) drawTolls(scene, cascade, tree, depth, tone);
 }
 
-function drawBranches(scene: Scene, cascade: StageCascade, { ways }: Tree, depth: number): void {
-  const { now, pen, plan } = scene;
+function drawBranches({ now, pen }: Scene, cascade: StageCascade, { ways, pitch }: Tree, depth: number): void {
   const span = leavesPerBranch(cascade, depth);
-  const weight = plan.isTight ? (span > 1 ? '' : 'thinly') : span > 3 ? 'heavy' : span > 1 ? 'medium' : '';
+  const weight = span * pitch > 60 ? 'heavy' : span * pitch > 20 ? 'medium' : '';
   const branches = range(ways.length, span).map((leaf) => {
     const below = cascade.leaves.slice(leaf, leaf + span);
     const lastMs = Math.max(...below.map((calls) => latestOf(calls, now.atMs)?.fromMs ?? -1));
@@ -143,8 +129,15 @@ function drawBranches(scene: Scene, cascade: StageCascade, { ways }: Tree, depth
   // Where branches part, the one that was taken last lies on top.
   for (const { way, lastMs } of branches.sort((a, b) => a.lastMs - b.lastMs)) {
     const taken = `line round calls ${now.atMs - lastMs < litMs ? `o4 ${weight}` : 'o2 thinly'}`;
-    drawStrand(scene, [way[depth]!, way[depth + 1]!], lastMs < 0 ? 'wire dotted' : taken);
+    pen.path(lastMs < 0 ? 'wire dotted' : taken, branchPath(way[depth]!, way[depth + 1]!));
   }
+}
+
+/** With its control points at the thirds, the curve is the one that `pointOn` follows. */
+function branchPath([x, y]: Point, [toX, toY]: Point): string {
+  const dx = toX - x;
+  const dy = toY - y;
+  return `M${px(x)} ${px(y)}c${[0, dy / 3, dx, (2 * dy) / 3, dx, dy].map(px).join(' ')}`;
 }
 
 function latestOf(calls: readonly CascadeCall[], atMs: number): CascadeCall | undefined {
@@ -154,7 +147,7 @@ function latestOf(calls: readonly CascadeCall[], atMs: number): CascadeCall | un
 /** Each leaf shows what became of the latest call that took its way. */
 function drawLeaves(scene: Scene, { leaves }: StageCascade, { ways, pitch }: Tree): void {
   const { pen, now } = scene;
-  const radius = clamp(pitch * 0.4, 1.6, 5.5);
+  const radius = clamp(pitch * 0.38, 1.6, 5);
   const looks = { waiting: 'fill calls', answered: 'fill holds', timedOut: `hollow ${wasteTone(scene)}` };
   pen.layer();
   for (const [leaf, calls] of leaves.entries()) {
@@ -166,74 +159,32 @@ function drawLeaves(scene: Scene, { leaves }: StageCascade, { ways, pitch }: Tre
   }
 }
 
-/** It stands in the corner that the fan leaves free, under the first layer's tries. */
-function drawMostCalls({ pen, plan, now }: Scene, { mostCalls, questions }: StageCascade, column: Box): void {
-  const most = valueAt(mostCalls, now);
-  if (most === undefined) return;
-  const x = column.x + (plan.isTight ? 4 : 8);
-  const y = column.y + column.height;
-  const limit = most > 1 && questions.length > 1 ? 'up to' : '';
-  if (plan.isTight) {
-    pen.text('', [x, y - 25], limit, 13, 'start');
-    pen.text('strong halo ink', [x, y - 9], `×${most}`, 19, 'start');
-  } else if (column.height < lowColumn) {
-    pen.text('strong ink', [x, y - 22], `${limit} ${counted(most, 'calls')}`.trim(), 15, 'start');
-    pen.text('', [x, y - 6], 'per question', 13, 'start');
-  } else {
-    pen.text('', [x, y - 52], limit, 13, 'start');
-    pen.text('strong halo ink', [x, y - 32], counted(most, 'calls'), column.width < narrowColumn ? 19 : 26, 'start');
-    pen.text('halo', [x, y - 11], 'per question', 13, 'start');
-  }
-}
-
-/** The jar stands under its layer's branches, above its words. @returns the top of its lid. */
-function drawBudget(scene: Scene, { tokens, denied }: NonNullable<CascadeLayer['budget']>, column: Box): Point {
-  const { plan, now } = scene;
-  const count = valueAt(denied, now) ?? 0;
-  const lines = [
-    { texts: ['Retry budget', 'Budget'], look: 'strong ink' },
-    ...(plan.isTight ? [] : [{ texts: [`${formatCount(count)} denied`], look: count > 0 ? 'waits' : '' }]),
-  ];
-  const pitch = plan.isTight ? 13 : 16;
-  const wordsY = column.y + column.height - lines.length * pitch;
-  const height = column.height * jarShare - lines.length * pitch;
-  for (const [row, { texts, look }] of lines.entries()) {
-    const y = baseline(wordsY + (row + 0.75) * pitch, 13);
-    writeFitting(scene, texts, [middleOf(column), y, 'middle'], { look, size: 13, width: column.width - 4 });
-  }
-  return drawJar(scene, tokens, { ...column, y: wordsY - height, height });
-}
-
-/** A bar across each retry of a layer, on a line from its jar. First tries pass freely. */
-function drawTolls({ pen, now }: Scene, cascade: StageCascade, { ways, pitch }: Tree, depth: number, lid: Point): void {
-  const { limit, budget } = cascade.layers[depth]!;
+/** A bar across each retry of a layer that has a budget. First tries pass freely. */
+function drawTolls({ pen }: Scene, cascade: StageCascade, { ways, pitch }: Tree, depth: number, tone: string): void {
+  const { limit } = cascade.layers[depth]!;
   const span = leavesPerBranch(cascade, depth);
-  const tone = (valueAt(budget!.tokens, now) ?? 0) < 1 ? 'waits' : 'holds';
-  const reach = Math.min(8, pitch * 0.25);
-  const levels = range(ways.length, span)
-    .filter((leaf) => (leaf / span) % limit > 0)
-    .map((leaf) => courseThrough(ways[leaf]!.slice(depth, depth + 2))(0.55)[1]);
+  const reach = Math.min(16, pitch * 0.45);
   pen.layer();
-  pen.line('line thinly dotted ink', lid, [lid[0], Math.min(lid[1], ...levels)]);
-  for (const y of levels) pen.line(`line heavy ${tone}`, [lid[0], y - reach], [lid[0], y + reach]);
+  for (const leaf of range(ways.length, span).filter((first) => (first / span) % limit > 0)) {
+    const [x, y] = pointOn(ways[leaf]!, depth + 0.65);
+    pen.line(`line heavy ${tone}`, [x - reach, y], [x + reach, y]);
+  }
 }
 
-/** A call sets out from the layer that retries, early enough to reach the service on time. An answer goes all the way back. */
-function drawCalls(scene: Scene, cascade: StageCascade, { ways }: Tree): void {
-  const { pen, now, plan, stage } = scene;
+/** A call sets out from the layer that retries, early enough to land in the queue on time. An answer goes all the way back. */
+function drawCalls({ pen, now, plan, stage }: Scene, cascade: StageCascade, { ways }: Tree, surfaceY: number): void {
   const { layers } = cascade;
-  const hopMs = Math.min(hop.longestMs, hop.screenMs * (stage.clock?.speed ?? 1));
-  const wayMs = hopMs * layers.length;
-  const radius = plan.isTight ? 2.6 : 4;
+  const hopMs = Math.min(longestHopMs, hopScreenMs * (stage.clock?.speed ?? 1));
+  const legs = layers.length + 1;
+  const radius = plan.isTight ? 3 : 4.5;
   pen.layer();
   for (const [leaf, calls] of cascade.leaves.entries()) {
-    const course = courseThrough(ways[leaf]!);
+    const way: Point[] = [...ways[leaf]!, [ways[leaf]!.at(-1)![0], surfaceY]];
     const retrying = layers.findIndex((_, depth) => leaf % leavesPerBranch(cascade, depth) === 0);
-    const leavesMs = hopMs * (layers.length - retrying);
-    for (const { fromMs } of calls.slice(madeBy(calls, now.atMs), madeBy(calls, now.atMs + leavesMs)))
-      pen.dot('fill calls', course(1 - (fromMs - now.atMs) / wayMs), radius);
+    for (const { fromMs } of calls.slice(madeBy(calls, now.atMs), madeBy(calls, now.atMs + hopMs * (legs - retrying))))
+      pen.dot('fill calls', pointOn(way, legs - (fromMs - now.atMs) / hopMs), radius);
     for (const { toMs, outcome } of calls)
-      if (outcome === 'answered' && toMs <= now.atMs && now.atMs < toMs + wayMs)
-        pen.dot('fill holds', course(1 - (now.atMs - toMs) / wayMs), radius + 1);
+      if (outcome === 'answered' && toMs <= now.atMs && now.atMs < toMs + hopMs * legs)
+        pen.dot('fill holds', pointOn(way, legs - (now.atMs - toMs) / hopMs), radius + 1);
   }
 }

@@ -1,16 +1,32 @@
 import type { Box } from '../../../core/pictures/shapes/shape.ts';
-import { phoneWidth } from '../../../core/pictures/stage/paint/phone.ts';
-import type { StageCascade } from './data.ts';
+import { hasCrowd, type StageCascade } from './data.ts';
 
-/** The columns' shares of the stage's width. The layers divide what is left. */
-const wideShares = { callers: 0.17, service: 0.28, gap: 0.008 };
-const narrowShares = { callers: 0.185, service: 0.28, gap: 0.005 };
+const gap = 3;
+/** In a room this much wider than it is high, the users stand beside the rest instead of above it. */
+const wideRoom = 1.35;
+/** The users' share of a wide room's width, or of another room's height. */
+const usersShare = { beside: 0.28, above: 0.25 };
+/** The last layer has a second line of words, for its budget. */
+const leastHeights = { layer: 19, lastLayer: 34 };
 
-export function cascadeFrames({ callers, service, layers }: StageCascade, room: Box): Map<string, Box> {
-  const shares = room.width < phoneWidth ? narrowShares : wideShares;
-  const pitch = (1 - shares.callers - shares.service - shares.gap) / layers.length;
-  const column = (from: number, share: number): Box => ({ ...room, x: from * room.width, width: share * room.width });
-  return new Map(layers.map(({ box }, i) => [box, column(shares.callers + shares.gap + i * pitch, pitch - shares.gap)]))
-    .set(callers, column(0, shares.callers))
-    .set(service, column(1 - shares.service, shares.service));
+/** What a run is about gets most of the height: the tree for one question, and the queue for a crowd. */
+export function cascadeFrames(cascade: StageCascade, room: Box): Map<string, Box> {
+  const { callers, service, layers } = cascade;
+  const isWide = room.width > wideRoom * room.height;
+  const users = isWide
+    ? { ...room, width: room.width * usersShare.beside }
+    : { ...room, height: room.height * usersShare.above };
+  const x = room.x + (isWide ? users.width + 2 * gap : 0);
+  const width = room.x + room.width - x;
+  const bottom = room.y + room.height;
+  let y = room.y + (isWide ? 0 : users.height + gap);
+  const pitch = ((bottom - y) * (hasCrowd(cascade) ? 0.38 : 0.8)) / (layers.length + 0.4);
+  const frames = new Map([[callers, users]]);
+  for (const [depth, { box }] of layers.entries()) {
+    const isLast = depth === layers.length - 1;
+    const height = isLast ? Math.max(leastHeights.lastLayer, 1.4 * pitch) : Math.max(leastHeights.layer, pitch);
+    frames.set(box, { x, y, width, height });
+    y += height;
+  }
+  return frames.set(service, { x, y: y + gap, width, height: bottom - y - gap });
 }

@@ -25,7 +25,3 @@ export function poolWords({ tasks, claims, queue }: StagePool, now: Instant): st
   if (!tasks) return waiting;
   return [`${counted(all, 'tasks')}, ${Math.max(0, all - claimed)} free`, ...waiting];
 }
-
-export function jarWords(tokens: number): string {
-  return counted(Math.floor(tokens), 'tokens');
-}

@@ -1,4 +1,4 @@
-import type { Stage, StageDrawing } from '../stage.ts';
+import type { Stage, StageDrawing, StageStep } from '../stage.ts';
 import type { Run } from './run.ts';
 
 export interface BuiltDrawing<Data> extends Pick<StageDrawing, 'areas'> {
@@ -19,6 +19,11 @@ export interface DrawingBuilder<Data = unknown, Options = never> {
   isForSomeRuns?: boolean;
   /** Runs before the steps are worded, so they reflect its changes. @param speed undefined if the stage goes step by step. */
   revise?: (stage: Stage, run: Run, options: Options, speed?: number) => BuiltDrawing<Data> | undefined;
+  /**
+   * For a run in continuous time whose calls cost more to follow one by one than to simulate. If it returns steps, `stream` gets
+   * those in place of a narration, and cards that have their listings but don't follow the run.
+   */
+  summarize?: (run: Run) => StageStep[] | undefined;
   /** Runs last, and only in continuous time. @param usual times a stage's messages, and gives it its clock. */
   stream?: (
     stage: Stage,

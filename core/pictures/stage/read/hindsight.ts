@@ -17,11 +17,11 @@ import { openStage } from './open-stage.ts';
 import type { BoxRole } from './roles.ts';
 import type { Run } from './run.ts';
 
-/** @returns the stage without its steps. */
-export function finishedStage(run: Run): Stage {
+/** @param cardFeed as in `openStage`. @returns the stage without its steps. */
+export function finishedStage(run: Run, cardFeed?: Feed): Stage {
   const feed = new Feed();
   const cast = finishedCast(feed, run);
-  const stage = openStage(feed, cast, stageCode(run));
+  const stage = openStage(feed, cast, stageCode(run), cardFeed);
   const lives = livesOf(feed, cast);
   for (const record of run.trace.records) feed.push(record);
   for (const box of stage.boxes) {

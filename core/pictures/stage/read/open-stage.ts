@@ -30,11 +30,12 @@ type CodeBuilder<T> = (feed: Feed, cast: Cast, role: BoxRole, roles: readonly Bo
 
 /**
  * Call it before the first record.
+ * @param cardFeed what the cards follow. With one that gets no records, they stay as they begin.
  * @returns a stage whose tracks and lists grow with the feed. Its boxes, parts and wires depend only on the cast, and it has no steps.
  */
-export function openStage(feed: Feed, cast: Cast, code = noCode): Stage {
+export function openStage(feed: Feed, cast: Cast, code = noCode, cardFeed = feed): Stage {
   const roles = rolesOf(cast);
-  const boxes = roles.map((role) => boxOf(feed, cast, role, roles, code));
+  const boxes = roles.map((role) => boxOf(role.kind === 'card' ? cardFeed : feed, cast, role, roles, code));
   const wires = wiresOf(feed, cast, roles);
   return {
     boxes,

@@ -1,4 +1,5 @@
 import { bisect } from '../../../collections/bisect.ts';
+import { Feed } from '../../../trace/feed.ts';
 import type { CauseIndex } from '../why.ts';
 import type { Stage } from '../stage.ts';
 import { causesOf } from './causes.ts';
@@ -36,6 +37,11 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
  */
 export function streamingStage(run: Run, speed: number, builder?: DrawingBuilder, untilMs = Infinity): Stage {
   const played = builder?.needsOnlyPlayedPart ? upTo(run, untilMs + lookAheadMs * speed) : run;
+  const steps = builder?.summarize?.(played);
+  const summary = steps && { ...finishedStage(played, new Feed()), steps };
+  const drawn =
+    summary && withDrawing(run, (options) => builder?.stream?.(summary, run, options, speed, (same) => same));
+  if (drawn) return drawn;
   const stage = revisedStage(played, builder, speed);
   const narration = narrationOf(played, stage.boxes);
   stage.steps = stageSteps(narration, stage.wires);
