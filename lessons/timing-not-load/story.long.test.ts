@@ -105,3 +105,13 @@ test('a dead caller’s permit idles a slot if its session outlasts its call, an
   for (const fact of ['1 dead', '5 of 5 permits taken', '4 of 5 slots busy']) expect(idle).toContain(fact);
   expect(freed).toContain('5 of 5 slots busy');
 });
+
+test.each([4000, 6000])(
+  'with a session timeout of %d ms, the sixth call’s run rests while every slot is busy',
+  (value) => {
+    const script = scriptOf('crash');
+    const { stage, until, verdict } = takeOf(lesson, script, { ...script.shown, value }, simulate);
+    expect(verdict!.grade).toBe('harm');
+    expect(describeStage(stage, instantAt(until.atMs), painterOf(stage)).join(' ')).toContain('5 of 5 slots busy');
+  },
+);

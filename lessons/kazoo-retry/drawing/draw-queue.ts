@@ -14,7 +14,7 @@ export function drawQueue(scene: Scene, pool: StageWorkerPool): void {
   const panel = panelOf(scene, pool, 'zookeeper');
   pen.rect('box', inset(panel.frame, 0.75), 10);
   writeAcross(scene, panel, panel.headingY, 'strong ink', ['ZooKeeper'], 17);
-  writeAcross(scene, panel, panel.subheadingY, '', ['one read at a time', 'one at a time'], 13);
+  if (!panel.isSmall) writeAcross(scene, panel, panel.subheadingY, '', ['one read at a time', 'one at a time'], 13);
   const queue = queueAt(pool, now.atMs);
   for (const [place, read] of queue.entries()) {
     const { x, y, width, height } = slotOf(panel, place, queue.length);
@@ -36,6 +36,7 @@ export function drawCustomers(scene: Scene, pool: StageWorkerPool): void {
   const size = fitsIn('Customers', panel.frame.width - 4, 17, true) ? 17 : 14;
   writeAcross(scene, panel, panel.headingY, 'strong ink', ['Customers'], size);
   const radius = seatRadius(panel);
+  for (const index of pool.customers.keys()) pen.dot('trough', seatOf(panel, index), radius * 0.5);
   for (const [index, fate] of fatesAt(pool, now.atMs).entries()) {
     const [x, y] = seatOf(panel, index);
     pen.layer();
@@ -46,7 +47,8 @@ export function drawCustomers(scene: Scene, pool: StageWorkerPool): void {
     if (fate === 'served') pen.tick('line round scored', [x, y], radius * 0.5);
   }
   const left = countCustomers(pool, 'left', now.atMs);
-  writeAcross(scene, panel, panel.footY[0], 'holds', [`${countCustomers(pool, 'served', now.atMs)} served`]);
+  if (left === 0 || !panel.isSmall)
+    writeAcross(scene, panel, panel.footY[0], 'holds', [`${countCustomers(pool, 'served', now.atMs)} served`]);
   if (left > 0) writeAcross(scene, panel, panel.footY[1], 'strong harm', [`${left} gave up`]);
 }
 

@@ -30,7 +30,12 @@ export function drawWorkers(scene: Scene, pool: StageWorkerPool): void {
   const panel = panelOf(scene, pool, 'workers');
   pen.rect('lit', inset(panel.frame, 0.75), 10);
   const rows = pool.workers.map((worker) => rowAt(worker, now.atMs));
-  for (const [index, row] of rows.entries()) if (row) drawCall(scene, pool, panel, row, rowY(panel, pool, index));
+  for (const [index, row] of rows.entries()) {
+    const y = rowY(panel, pool, index);
+    if (row) drawCall(scene, pool, panel, row, y);
+    // A worker that has yet to join already has its row.
+    else pen.line('wire', [panel.body.x, y], [xOf(panel, pool.deadlineMs), y]);
+  }
   drawLimit(scene, pool, panel);
   drawHeading(scene, pool, panel, rows.filter(Boolean).length);
   drawLegend(scene, pool, panel);
@@ -108,16 +113,15 @@ function drawHeading(
   );
 }
 
-function drawLegend({ pen, now, plan }: Scene, pool: StageWorkerPool, { body, footY, isSmall }: Panel): void {
+function drawLegend({ pen, now }: Scene, pool: StageWorkerPool, { body, footY, isSmall }: Panel): void {
   const words: Record<WorkerActivity, string> = { works: 'working', waits: 'waiting', 'backs off': 'backing off' };
-  const shown: WorkerActivity[] = body.width < 300 ? ['waits', 'backs off'] : ['works', 'waits', 'backs off'];
+  const shown: WorkerActivity[] = body.width < 300 ? ['backs off'] : ['works', 'waits', 'backs off'];
   const size = isSmall ? 13 : 15;
   for (const [place, activity] of shown.entries()) {
     const count = countWorkers(pool, activity, now.atMs);
-    const word = plan.isTight && activity === 'backs off' ? 'back off' : words[activity];
     const x = body.x + (place * body.width) / shown.length;
     const look = activity === 'backs off' ? `strong ${tones[activity]}` : tones[activity];
     pen.dot(`fill ${tones[activity]}`, [x + 4, footY[1]], 3.5);
-    pen.text(look, [x + 11, footY[1]], `${count} ${word}`, size, 'start');
+    pen.text(look, [x + 11, footY[1]], `${count} ${words[activity]}`, size, 'start');
   }
 }

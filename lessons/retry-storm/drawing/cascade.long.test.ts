@@ -8,7 +8,7 @@ import { planStage } from '../../../core/pictures/stage/paint/plan.ts';
 import { instantAt, valueAt } from '../../../core/pictures/stage/track.ts';
 import { dataOf } from '../../../core/pictures/fixtures/drawing-data.ts';
 import { painterOf } from '../../drawing-painters.ts';
-import { callsMade, loadAt } from './data.ts';
+import { callsMade, loadAt, pageAt } from './data.ts';
 import { layerFacts } from './words.ts';
 
 const end = instantAt(70_000);
@@ -69,4 +69,36 @@ test('the stage and the timeline give the model the same capacity', () => {
   const cascade = cascadeIn('both', knobs);
   expect(count).toBe(loadAt(cascade, end).capacity);
   expect(changes![0]!.count).toBe(loadAt(cascade, instantAt(12_000)).capacity);
+});
+
+test('a user’s page loads before the slowdown, hangs through the storm, and loads again with the fix', () => {
+  const [storm, fixed] = ['crowd', 'both'].map((variant) => cascadeIn(variant));
+  expect(pageAt(storm!, instantAt(9000))?.outcome).toBe('answered');
+  expect(pageAt(storm!, instantAt(48_000))).toEqual({ outcome: 'waiting', waitedMs: expect.closeTo(37_000, -4) });
+  expect(pageAt(fixed!, instantAt(48_000))?.outcome).toBe('answered');
+  expect(pageAt(cascadeIn('as-written'), instantAt(12_000))).toEqual({ outcome: 'timedOut', waitedMs: 10_000 });
+});
+
+test.each(['crowd', 'budget', 'bounded'])('a phone’s picture of %s has at most ten labels', (variant) => {
+  const stage = storyStage(lesson, runOf(lesson, variant), { speed: 8, untilMs: 48_000 });
+  const plan = planStage(stage, { width: 370, height: 400 }, { code: false, painter: painterOf(stage) });
+  const { shapes } = pictureOf(stage, plan, { atMs: 48_000, isStill: true });
+  expect(shapes.filter(({ is }) => is === 'text').length).toBeLessThanOrEqual(10);
+});
+
+test('a crowd’s stage tells how the users fare, and its cards keep their code and statechart without following each call', () => {
+  const { steps, boxes, machines } = storyStage(lesson, runOf(lesson, 'crowd'), { speed: 8 });
+  expect(steps.map(({ text }) => text)).toContain('A call to the model now takes 2 s.');
+  expect(steps.at(-1)).toMatchObject({
+    isHarm: true,
+    text: expect.stringContaining('most questions still get no answer'),
+  });
+  const cards = boxes.filter((box) => box.kind === 'card');
+  expect(cards.map(({ line }) => line.length)).toEqual([1, 1, 1]);
+  expect(cards.map(({ listing }) => listing.blame?.note)).toEqual([
+    'retries the retries',
+    'retries the retries',
+    undefined,
+  ]);
+  expect(machines![0]!.moves.map(({ to }) => to)).toContain('waiting');
 });

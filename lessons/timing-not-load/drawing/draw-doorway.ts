@@ -45,7 +45,8 @@ export function drawDoorway(scene: Scene, doorway: StageDoorway): void {
 
   const phases = phasesAt(doorway, now);
   const waiting = countIn(phases, 'in-line');
-  const line = drawCaption(scene, inset(sill, 2, 4), lineWords(phases), waiting > 0 ? 'strong waits' : '');
+  const words = waiting > 0 || !plan.isTight ? lineWords(phases) : [];
+  const line = drawCaption(scene, inset(sill, 2, 4), words, waiting > 0 ? 'strong waits' : '');
   const { pitch, spots } = gridIn(inset({ ...line, y: line.y + 3 }, padding - 4, 3), phases.length, 10);
   for (const [place, spot] of spots.entries())
     pen.dot(place < waiting ? 'fill waits' : 'trough', spot, pitch * (place < waiting ? 0.38 : 0.13));

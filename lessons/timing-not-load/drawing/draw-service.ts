@@ -1,12 +1,13 @@
 /** The service behind a doorway: how fast it is, a column of slots, and its refusals, level with the crowd's tally. */
+import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import { drawCaption } from '../../../core/pictures/stage/paint/draw-caption.ts';
 import { drawHeading, drawPlate } from '../../../core/pictures/stage/paint/draw-card.ts';
 import { drawSlots } from '../../../core/pictures/stage/paint/parts/work.ts';
 import { roomsOf } from '../../../core/pictures/stage/paint/rooms.ts';
-import { centreOf, drawStatus, frameOf, isAlive, type Scene } from '../../../core/pictures/stage/paint/scene.ts';
+import { centreOf, clamp, drawStatus, frameOf, isAlive, type Scene } from '../../../core/pictures/stage/paint/scene.ts';
 import type { PanelBox, PartOf, StageJob } from '../../../core/pictures/stage/stage.ts';
-import { valueAt } from '../../../core/pictures/stage/track.ts';
+import { recentChanges, valueAt } from '../../../core/pictures/stage/track.ts';
 import type { StageDoorway } from './data.ts';
 import { drawTally, tallyHeight } from './draw-visitors.ts';
 
@@ -29,10 +30,26 @@ export function drawService(scene: Scene, doorway: StageDoorway, service: PanelB
     if (part.is !== 'count') continue;
     const { label, tone } = part;
     const count = valueAt(part.count, now) ?? 0;
-    if (plan.isTight)
-      drawCaption(scene, { ...frame, y: under.y, height }, [`${count} ${label}`], count > 0 ? tone : '');
-    else drawTally(scene, [{ count, tone, label: `${count === 1 ? 'call' : 'calls'} ${label}` }], under);
+    if (!plan.isTight) drawTally(scene, [{ count, tone, label: `${count === 1 ? 'call' : 'calls'} ${label}` }], under);
+    else if (count > 0) drawCaption(scene, { ...frame, y: under.y, height }, [`${count} ${label}`], `strong ${tone}`);
   }
+}
+
+/** On screen, how long a refusal stays at the door. */
+const refusalMs = 450;
+
+/** Calls that find no slot bounce off the service's door, with their status code. */
+export function drawRefusal(scene: Scene, service: PanelBox): void {
+  const { pen, now, stage } = scene;
+  const refused = service.parts.find((part) => part.is === 'count')?.count ?? [];
+  const [latest] = recentChanges(refused, now, refusalMs * (stage.clock?.speed ?? 1));
+  if (!latest) return;
+  const frame = frameOf(scene, service.id);
+  const radius = clamp(frame.height / 15, 17, 30);
+  const at: Point = [frame.x - radius * 0.35, centreOf(frame)[1]];
+  pen.layer();
+  pen.diamond('solid harm', at, radius);
+  pen.text('strong onpill', at, '429', Math.max(13, Math.round(radius * 0.7)));
 }
 
 /** A slot that works for a dead caller has that caller's cross. */

@@ -2,6 +2,7 @@
 import type { Box } from '../../../core/pictures/shapes/shape.ts';
 import type { Point } from '../../../core/pictures/shapes/canvas.ts';
 import { divide, stack } from '../../../core/pictures/stage/paint/divide.ts';
+import { gridOf } from '../../../core/pictures/stage/paint/dot-grids.ts';
 import { drawCaption } from '../../../core/pictures/stage/paint/draw-caption.ts';
 import { drawHeading, drawPlate } from '../../../core/pictures/stage/paint/draw-card.ts';
 import { seatsIn } from '../../../core/pictures/stage/paint/draw-crowd.ts';
@@ -13,7 +14,7 @@ import { formatDuration } from '../../../core/text/duration.ts';
 import type { StageDoorway, VisitPhase } from './data.ts';
 import { phasesAt, type TallyEntry, tallyOf } from './words.ts';
 
-export const tallyHeight = { columns: 62, rows: 54 };
+export const tallyHeight = { columns: 62, rows: 44 };
 
 export function drawVisitors(scene: Scene, doorway: StageDoorway, crowd: CrowdBox): void {
   const { body, foot } = roomsOf(scene, crowd);
@@ -23,7 +24,7 @@ export function drawVisitors(scene: Scene, doorway: StageDoorway, crowd: CrowdBo
   drawPlate(scene, crowd, frameOf(scene, crowd.id), true);
   drawHeading(scene, crowd);
   for (const { members, room } of drawGroups(scene, doorway, seating)) {
-    const { radius, spot } = seatsIn(room, members.length);
+    const { radius, spot } = seatingOf(room, members.length);
     for (const [place, member] of members.entries()) {
       const seat = spot(place);
       const phase = phases[member]!;
@@ -33,7 +34,16 @@ export function drawVisitors(scene: Scene, doorway: StageDoorway, crowd: CrowdBo
       if (sleep?.phase === 'sleeping') scene.pen.arc('fill waits', seat, radius, shareLeft(sleep, scene.now), true);
     }
   }
-  drawTally(scene, tallyOf(doorway, scene.now), { ...body, y: seating.y + seating.height + 2, height });
+  // On a phone, the seats have to say who is still waiting.
+  const tally = tallyOf(doorway, scene.now).filter(
+    ({ count, tone }) => !scene.plan.isTight || tone === 'holds' || (count > 0 && (tone === 'harm' || tone === 'ink')),
+  );
+  drawTally(scene, tally, { ...body, y: seating.y + seating.height + 2, height });
+}
+
+/** A round huddle would leave most of a tall room empty. */
+function seatingOf(room: Box, count: number): { radius: number; spot: (place: number) => Point } {
+  return room.height > 1.3 * room.width ? gridOf(room, count, 13) : seatsIn(room, count);
 }
 
 /** Members whose timers have the same period sit together. @returns the room that each group's label leaves it. */
@@ -51,7 +61,7 @@ function drawGroups(scene: Scene, { visitors }: StageDoorway, seating: Box): { m
 }
 
 const seatLooks = {
-  idle: 'trough',
+  idle: 'hollow',
   'in-line': 'ground waits',
   retrying: 'ground waits',
   calling: 'ground calls',
@@ -73,7 +83,7 @@ export function drawTally({ pen, plan }: Scene, tally: readonly TallyEntry[], ro
     const [x, y] = centreOf(cells[index]!);
     const look = count > 0 ? `strong ${tone}` : 'strong';
     if (plan.isTight) {
-      pen.text(look, [x - 16, y], String(count), Math.min(16, Math.floor(room.height / tally.length)), 'end');
+      pen.text(look, [x - 16, y], String(count), Math.min(20, Math.floor(room.height / tally.length)), 'end');
       pen.text(count > 0 ? tone : '', [x - 11, y + 1], label, 13, 'start');
     } else {
       pen.text(look, [x, y - 10], String(count), 26);

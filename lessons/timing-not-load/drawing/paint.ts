@@ -5,17 +5,17 @@ import type { Stage } from '../../../core/pictures/stage/stage.ts';
 import { doorwayId, type StageDoorway } from './data.ts';
 import { drawDoorway } from './draw-doorway.ts';
 import { drawPassingFlights, drawWays } from './draw-passage.ts';
-import { drawService } from './draw-service.ts';
+import { drawRefusal, drawService } from './draw-service.ts';
 import { drawVisitors } from './draw-visitors.ts';
 import { doorwayFrames } from './layout.ts';
 import { doorwayFacts } from './words.ts';
 
-export default function paintDoorway({ boxes }: Stage, doorway: StageDoorway): StoryDrawing {
+export default function paintDoorway(stage: Stage, doorway: StageDoorway): StoryDrawing {
+  const services = boxesOfKind(stage, 'panel').filter(({ id }) => id === doorway.service);
   return {
     columns: 'ifWide',
-    frames: (room) => doorwayFrames(boxes, doorway, room),
+    frames: (room) => doorwayFrames(stage.boxes, doorway, room),
     draw(scene, drawBoxes) {
-      const services = boxesOfKind(scene.stage, 'panel').filter(({ id }) => id === doorway.service);
       drawBoxes(boxesOfKind(scene.stage, 'crowd'), (_, crowd) => drawVisitors(scene, doorway, crowd));
       drawBoxes([{ id: doorwayId }], () => drawDoorway(scene, doorway));
       scene.pen.layer();
@@ -26,6 +26,7 @@ export default function paintDoorway({ boxes }: Stage, doorway: StageDoorway): S
     drawTraffic(scene) {
       drawPassingFlights(scene, doorway);
       drawMessages(scene);
+      for (const service of services) drawRefusal(scene, service);
     },
     facts: ({ id }, now) => (id === doorway.service ? undefined : doorwayFacts(doorway, id, now)),
   };

@@ -37,7 +37,8 @@ function drawColumn(scene: Scene, panel: PanelBox, frame: Box): void {
     drawStatus(scene, status, [head.x + head.width - 2, centreOf(head)[1] + 2, 'end'], beside, sizes.text);
   else if (status) drawStatus(scene, status, [...centreOf(foot), 'middle'], foot.width, sizes.text);
   scene.door = [frame.x, centreOf(frame)[1] - (scene.stage.boxes.some(({ kind }) => kind === 'crowd') ? 0 : lane)];
-  const rooms = (body.height < 60 && panel.parts[0]?.is === 'countdown' ? divide : stack)(
+  const isSideBySide = panel.parts[0]?.is === 'outcomes' || (body.height < 60 && panel.parts[0]?.is === 'countdown');
+  const rooms = (isSideBySide ? divide : stack)(
     { ...body, height: body.height + (isInHead ? foot.height - 6 : 0) },
     panel.parts.map(partWeight),
     4,
