@@ -33,7 +33,7 @@ function gateOf(program: Program, { gate }: CallerInput): ProgramCode {
   }
   const own = inputOf(program.own, 'localSemaphore');
   if (own) return listing('caller', local, { gate: { literals: [own.permits], flaw: blamed('counts one process') } });
-  const { permits = 1 } = inputOf(program.own, 'lock')!;
+  const { permits } = inputOf(program.own, 'lock')!;
   return listing('caller', permits === 1 ? lock : semaphore, { gate: { literals: [permits] } });
 }
 
