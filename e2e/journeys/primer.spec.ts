@@ -29,7 +29,7 @@ test('a reader meets a goal, finds the play again, and rewinds', { tag: ['@ci', 
   const said = (await verdictIn(figure).textContent())!;
   await untilAtRest(figure);
   const atMs = await figure.locator('.figure').getAttribute('data-at-ms');
-  await expect(page).toHaveURL(new RegExp(`#retry\\?at=${atMs}&.*do=send=1@\\d+;service=`));
+  await expect(page).toHaveURL(new RegExp(`#retry\\?at=${atMs}&.*do=.*;send=1@\\d+;service=0@\\d+$`));
   await page.reload();
   await expect(verdictIn(figure)).toHaveText(said);
   await figure.getByRole('slider', { name: 'Timeline' }).press('Home');

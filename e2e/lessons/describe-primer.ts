@@ -2,8 +2,6 @@
 import { describe, test } from 'vitest';
 import { storyBeats } from '../../core/node/views/package-data.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
-import { findPython } from '../servers/find-program.ts';
-import { needs } from '../suite/needs.ts';
 import { expectTruePrimerCode } from './checks/listings.ts';
 import { expectPinnedBeats, expectRunsInExplore } from './checks/primer-plays.ts';
 import { heldUntilDone } from './held-until-done.ts';
@@ -14,8 +12,6 @@ export function describePrimer(primer: Primer): void {
     const beats = heldUntilDone(() => storyBeats(primer).map((beat) => shownBeat(primer, beat)));
     test('looks as pinned', () => expectPinnedBeats(primer, beats()));
     test('has plays that Explore can step through', () => expectRunsInExplore(primer, beats()));
-    test('has code that does what its machines do', { ...needs(findPython()), tags: 'nightly' }, () =>
-      expectTruePrimerCode(primer),
-    );
+    test('has code that does what its machines do', { tags: 'nightly' }, () => expectTruePrimerCode(primer));
   });
 }

@@ -2,6 +2,8 @@ import { callTurns, healths } from '../../core/simulator/cast/visible-calls.ts';
 import { callKnobs, healthControls, trafficControl } from '../kit/source/open/call-controls.ts';
 import { type BeatSetup, definePrimer } from '../kit/source/open/primer.ts';
 import { threadedApp, timeoutMs } from './cast.ts';
+import { code } from './code/index.ts';
+import { pagesDrawing } from './draw-pages.ts';
 import { BreakerFacts } from './facts.ts';
 
 const down = healths.indexOf('down');
@@ -41,6 +43,8 @@ export default definePrimer({
     },
   },
   watch: (feed) => new BreakerFacts(feed),
+  code,
+  drawing: pagesDrawing,
   conditions: {
     jammed: ({ threads }, { isOn }) => isOn('hung') && threads.waiting >= 10,
     quiet: ({ threads }) => threads.busy === 0,
@@ -81,6 +85,7 @@ export default definePrimer({
       title: 'Counting failures',
       knobs: { service: down },
       controls: ['send', 'healthy', 'down'],
+      opening: { atMs: 2000, decisions: ['send=1@1'] },
       showMe: { counted: ['down', 'send'], cleared: ['healthy', 'send'] },
       restsWhen: 'quiet',
     },
@@ -96,6 +101,7 @@ export default definePrimer({
       title: 'One trial call',
       knobs: { service: down },
       controls: ['send'],
+      opening: { atMs: 3000, decisions: ['send=1@1', 'send=1@1000'] },
       showMe: { open: ['send', 'send', 'send'], 'trial-failed': [{ until: 'half-open' }, 'send'] },
     },
     recover: {

@@ -1,66 +1,48 @@
 import { expect, test } from 'vitest';
-import { callTurns, healths } from '../../core/simulator/cast/visible-calls.ts';
-import { applyDecisions, type Decision } from '../../core/simulator/scenario/decision.ts';
-import { simulateInto } from '../../core/simulator/sim/simulate.ts';
-import { textOf } from '../../core/trace/fields.ts';
-import type { TraceRecord, Typed } from '../../core/trace/record.ts';
-import { findPython } from '../../e2e/servers/find-program.ts';
-import { needs } from '../../e2e/suite/needs.ts';
-import { runSnippet } from '../kit/fixtures/run-snippet.ts';
+import { circuitBreaker } from '../../core/node/machines/index.ts';
+import { runSnippet, serveStatuses } from '../kit/fixtures/run-snippet.ts';
+import { timeoutMs } from './cast.ts';
 import primer from './primer.ts';
 
-/** Each call has a thread, which waits until the run's own call has ended. */
-const driver = `
-from queue import Queue
-from threading import Thread
-result, outcomes, paused = {}, {}, Queue()
-now = lambda: at_ms / 1000
-def user(id):
-  def call(timeout):
-    assert timeout == 5
-    paused.put(id)
-    if outcomes[id].get() == 'failed': raise TimeoutError
-    return 'succeeded'
-  try: result[id] = breaker(call, TimeoutError)
-  except Refused: result[id] = 'rejected'
-  except TimeoutError: result[id] = 'failed'
-  paused.put(id)
-for at_ms, id, outcome in given:
-  if outcome: outcomes[id].put(outcome)
-  else:
-    outcomes[id] = Queue()
-    Thread(target=user, args=[id], daemon=True).start()
-  paused.get(timeout=5)
-`;
+/** The snippet, with another pause. The test decides when its calls time out. */
+async function reviewsWith(openForMs: number) {
+  const timeouts: { ms: number; expire: () => void }[] = [];
+  const { getReviews } = await runSnippet(primer, {
+    circuitBreaker: (work: typeof fetch, options: object) => circuitBreaker(work, { ...options, openForMs }),
+    console: { warn() {} },
+    AbortSignal: {
+      timeout(ms: number) {
+        const controller = new AbortController();
+        timeouts.push({ ms, expire: () => controller.abort(new DOMException('It took too long.', 'TimeoutError')) });
+        return controller.signal;
+      },
+    },
+  });
+  const tenTimes = (url: string) => Promise.all(Array.from({ length: 10 }, () => getReviews(url)));
+  return { getReviews, tenTimes, timeouts };
+}
 
-const outcomeOf = ({ outcome }: Typed) =>
-  textOf(outcome, 'error') === 'rejected' ? 'rejected' : textOf(outcome, 'type');
+test('ten hung calls open the breaker in the code to copy, and the page gets no reviews instead of an error', async () => {
+  const service = await serveStatuses('hang');
+  const { getReviews, tenTimes, timeouts } = await reviewsWith(3_600_000);
+  const hung = tenTimes(service.url);
+  await expect.poll(() => service.requests).toBe(10);
+  for (const { expire } of timeouts) expire();
+  expect([(await hung).flat(), await getReviews(service.url), service.requests]).toEqual([[], [], 10]);
+  expect(timeouts[0]!.ms).toBe(timeoutMs);
+});
 
-test(
-  'the code to copy passes, fails and refuses the same calls as the last beat’s breaker',
-  needs(findPython()),
-  () => {
-    const turns = (['hung', 'healthy', 'down', 'half-broken', 'flaky', 'slow'] as const).map((health, i): Decision => ({
-      type: 'turn',
-      knob: 'service',
-      value: healths.indexOf(health),
-      atMs: 20_000 * i + 1,
-    }));
-    const scenario = applyDecisions(
-      { ...primer.beats['play']!.scenario({ traffic: 4 }), endMs: 120_000 },
-      turns,
-      callTurns,
-    );
-    const records: TraceRecord[] = [];
-    simulateInto(records, { seed: 1, scenario });
-    const steps = records
-      .filter((record) => record.kind === 'step')
-      .filter(({ actor, event }) => actor === 'app/breaker' && 'call' in event);
-    const ends = steps.flatMap(({ effects }) => effects.filter(({ type }) => type === 'settled'));
-    const given = steps.map(({ atMs, event }) => [atMs, event['call'], outcomeOf(event)]);
-    expect(new Set(ends.map(outcomeOf)).size).toBe(3);
-    expect(runSnippet(new URL('story.md', import.meta.url), driver, given)).toEqual(
-      Object.fromEntries(ends.map((end) => [end['call'], outcomeOf(end)])),
-    );
-  },
-);
+test('after an outage, one trial closes it', async () => {
+  const service = await serveStatuses(...Array<number>(10).fill(503), 200);
+  const { getReviews, tenTimes } = await reviewsWith(50);
+  expect((await tenTimes(service.url)).flat()).toEqual([]);
+  await expect.poll(() => getReviews(service.url)).toEqual(['answer']);
+  expect((await tenTimes(service.url)).flat()).toHaveLength(10);
+});
+
+test('missing pages don’t open it', async () => {
+  const service = await serveStatuses(...Array<number>(10).fill(404), 200);
+  const { getReviews, tenTimes } = await reviewsWith(3_600_000);
+  await tenTimes(service.url);
+  expect(await getReviews(service.url)).toEqual(['answer']);
+});

@@ -21,7 +21,7 @@ const shapesAt = ({ stage }: BeatPlay, atMs: number) =>
 
 /** Presses each control after a delay of up to 5 s, during which the clock waits wherever the page's would. */
 function runInTurn(beat: string, seed: number, controls: readonly string[]): BeatPlay {
-  const play = openBeat(primer, beat, { seed });
+  const play = openBeat(primer, beat, { seed, decisions: [] });
   for (const control of controls) {
     play.press({ control });
     for (let tick = 0; tick < seed && !play.isAtRest; tick++) play.advance(100);
@@ -96,7 +96,7 @@ describe('in fifty timings and seeds', () => {
 describe('without its cause, in fifty timings and seeds', () => {
   test('no line is lost if Bo copies the report after Ana has saved', () => {
     for (const seed of seeds) {
-      const play = openBeat(primer, 'two-workers', { seed, isDrawn: false });
+      const play = openBeat(primer, 'two-workers', { seed, decisions: [], isDrawn: false });
       for (const control of ['ana', 'bo']) {
         play.press({ control });
         play.seek(play.nowMs + 4000 + seed * 20);
@@ -128,7 +128,7 @@ describe('without its cause, in fifty timings and seeds', () => {
     const checks = changeInput(/^report$/, { checksVersions: true });
     for (const seed of seeds) {
       const outcomes = ['two-workers', 'lock'].map((beat) => {
-        const play = openBeat(withChangedBeat(primer, beat, checks), beat, { seed, isDrawn: false });
+        const play = openBeat(withChangedBeat(primer, beat, checks), beat, { seed, decisions: [], isDrawn: false });
         play.press({ control: 'ana' });
         play.seek(play.nowMs + seed * 40);
         play.press({ control: 'bo' });
@@ -164,10 +164,10 @@ test('a run starts only the workers that its beat has', () => {
 });
 
 test('the code shows who is at each line, and nobody who is dead', () => {
-  const play = playBeat(primer, 'dead-holder', 1);
-  expect(play.pointers).toEqual(['', 'Cleo', 'Bo', '', '']);
+  const play = playBeat(primer, 'dead-holder', 1, { isDrawn: true });
+  expect(play.pointers).toEqual(['Cleo', '', 'Bo', '', '', '', '', '']);
   play.seek(play.pressesOf('killHolder')[0]! - 1);
-  expect(play.pointers).toEqual(['', 'Bo, Cleo', '', 'Ana', '']);
+  expect(play.pointers).toEqual(['Bo, Cleo', '', '', 'Ana', '', '', '', '']);
 });
 
 test('in Explore, a znode whose deletion is only crossing the slow wire isn’t left behind', () => {

@@ -2,8 +2,10 @@ import { writerOf } from '../../core/analysis/facts/report.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { count } from '../kit/knobs.ts';
 import type { BeatControl } from '../kit/source/open/controls.ts';
-import { definePrimer, type BeatMoment, type CodePointers } from '../kit/source/open/primer.ts';
+import { definePrimer, type BeatMoment } from '../kit/source/open/primer.ts';
 import { type Protection, sharedReport, timeoutMs } from './cast.ts';
+import { code } from './code/index.ts';
+import { holderDrawing } from './draw-holder.ts';
 import { type Facts, judge, watch } from './facts.ts';
 
 const names = ['ana', 'bo', 'cleo'];
@@ -25,14 +27,6 @@ const anaEditing = ({ workers: [ana] }: Facts, { nowMs }: BeatMoment): boolean =
   ana!.state === 'editing' && nowMs - ana!.sinceMs >= 1100;
 const longestWaiter = ({ workers }: Facts) => workers.toSorted((a, b) => b.longestWaitMs - a.longestWaitMs)[0]!;
 
-const codeByState = { waiting: 'with lock', reading: '.read(', editing: '.append(', saving: '.save(' };
-
-function pointers({ workers }: Facts, { isOn }: BeatMoment): CodePointers {
-  const alive = workers.filter(({ name }) => name !== 'ana' || !isOn('kill'));
-  const namesIn = (wanted: string) => alive.flatMap(({ name, state }) => (state === wanted ? nameOf(name) : []));
-  return Object.fromEntries(Object.entries(codeByState).map(([state, code]) => [code, namesIn(state).join(', ')]));
-}
-
 function workers(size: number, protection: Protection) {
   const scenario = () => sharedReport(names.slice(0, size), protection);
   // With a lock, the reader arrives when everybody has connected.
@@ -40,6 +34,12 @@ function workers(size: number, protection: Protection) {
 }
 
 const oneByOne = { restsWhen: 'needsPress', cast: { omits: ['recipe', 'sessions'] } } as const;
+
+/** The reader finds Ana at work on her copy. With a lock, the first press comes 1 ms after `startMs`. */
+const anaAlone = (atMs: number, pressMs = 3601) => ({ atMs, decisions: [`run=1@${pressMs}`] });
+const allThree = { atMs: 6800, decisions: ['run=0@3601'] };
+
+const anaOvertaken = { atMs: 17_300, decisions: [...allThree.decisions, 'pause:ana@7201'] };
 
 export default definePrimer({
   id: 'how-locks-work',
@@ -79,7 +79,8 @@ export default definePrimer({
   },
   watch,
   judge,
-  pointers,
+  code,
+  drawing: holderDrawing,
   conditions: {
     ...Object.fromEntries(names.map((name) => [`${name}Busy`, (facts: Facts) => isBusy(facts, name)])),
     allBusy: (facts) => names.every((name) => isBusy(facts, name)),
@@ -88,6 +89,7 @@ export default definePrimer({
       areIdle(facts) ||
       (facts.workers.some(({ state }) => state === 'editing') && facts.workers.some(({ runs }) => runs === 0)),
     done: (facts) => areIdle(facts) && facts.workers.every(({ saves }) => saves > 0),
+    again: (facts) => areIdle(facts) && facts.workers[0]!.saves > 1,
     lost: ({ loss }) => loss !== undefined,
     contended: ({ hasOverlap }) => hasOverlap,
     anaEditing,
@@ -123,7 +125,8 @@ export default definePrimer({
       ...oneByOne,
       title: 'One worker',
       controls: ['ana'],
-      showMe: { done: ['ana'] },
+      opening: anaAlone(4500, 1),
+      showMe: { again: ['ana'] },
     },
     'two-workers': {
       ...workers(2, 'none'),
@@ -131,35 +134,43 @@ export default definePrimer({
       title: 'Two workers, no lock',
       chart: 'appender',
       controls: ['ana', 'bo'],
-      showMe: { done: ['ana', { waitMs: 1000 }, 'bo'] },
+      opening: anaAlone(1600, 1),
+      holdsAtReply: true,
+      showMe: { done: ['bo'] },
     },
     'save-only': {
       ...workers(2, 'save'),
       ...oneByOne,
       title: 'A lock around the save alone',
+      // For most of her run, her lock has nothing to say.
+      cast: { ...oneByOne.cast, speaker: 'appender' },
       foldsChart: true,
       controls: ['ana', 'bo'],
-      showMe: { done: ['ana', { waitMs: 1000 }, 'bo'] },
+      opening: anaAlone(5600),
+      showMe: { done: ['bo'] },
     },
     lock: {
       ...workers(2, 'lock'),
       ...oneByOne,
       title: 'Two workers and a lock',
       controls: ['ana', 'bo'],
-      showMe: { done: ['ana', { waitMs: 1000 }, 'bo'] },
+      opening: anaAlone(6600),
+      showMe: { done: ['bo'] },
     },
     line: {
       ...workers(3, 'lock'),
       ...oneByOne,
       title: 'Three workers in line',
       controls: names,
-      showMe: { done: ['bo', { waitMs: 500 }, 'cleo', { waitMs: 500 }, 'ana'] },
+      opening: { atMs: 6600, decisions: ['run=2@3601'] },
+      showMe: { done: ['cleo', { waitMs: 500 }, 'ana'] },
     },
     'dead-holder': {
       ...workers(3, 'lock'),
       title: 'The holder dies',
       foldsChart: true,
       controls: ['all', 'killHolder'],
+      opening: allThree,
       waitsAfter: ['anaEditing'],
       showMe: { anaEditing: ['all'], movedOn: ['killHolder'] },
     },
@@ -168,6 +179,7 @@ export default definePrimer({
       title: 'The holder only looks dead',
       foldsChart: true,
       controls: ['all', 'stallHolder'],
+      opening: allThree,
       waitsAfter: ['anaEditing'],
       holdsAtReply: true,
       showMe: { anaEditing: ['all'], bothInside: ['stallHolder'] },
@@ -177,6 +189,7 @@ export default definePrimer({
       title: 'The holder freezes',
       foldsChart: true,
       controls: ['all', 'freezeHolder'],
+      opening: anaOvertaken,
       waitsAfter: ['anaEditing', 'overtaken'],
       holdsAtReply: true,
       showMe: { anaEditing: ['all'], overtaken: ['freezeHolder'], lost: [{ release: 'freezeHolder' }] },
@@ -186,6 +199,7 @@ export default definePrimer({
       title: 'A lock and a version check',
       foldsChart: true,
       controls: ['all', 'freeze', 'kill'],
+      opening: anaOvertaken,
       waitsAfter: ['anaEditing', 'overtaken'],
       holdsAtReply: true,
       showMe: { anaEditing: ['all'], overtaken: ['freeze'], refused: [{ release: 'freeze' }] },

@@ -135,7 +135,6 @@ test('after three waves, twenty clients sleep beside an idle service', () => {
 function burstCost(seed: number, backoff: Retrying['backoff'], queue: number) {
   const scenario = () => retrying({ clients: 50, tries: 100, timeoutMs: 3000, workers: 5, backoff, queue }, {});
   const play = openBeat(withChangedBeat(primer, 'waves', scenario), 'waves', { seed, isDrawn: false });
-  play.press({ control: 'all' });
   play.seek(200_000);
   return { tookMs: Number(play.number('tookMs')), calls: Number(play.number('calls')) };
 }

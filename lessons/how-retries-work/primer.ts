@@ -2,6 +2,7 @@ import { callTurns, healths } from '../../core/simulator/cast/visible-calls.ts';
 import { callKnobs, healthControls, trafficControl } from '../kit/source/open/call-controls.ts';
 import { type BeatSetup, definePrimer } from '../kit/source/open/primer.ts';
 import { doubling, fixed, jittered, retrying, type Retrying, tenthOfCalls } from './cast.ts';
+import { code } from './code/index.ts';
 import { RetryFacts } from './facts.ts';
 
 const traffic = 4;
@@ -76,11 +77,10 @@ export default definePrimer({
     traffic: trafficControl('clients'),
   },
   watch: (feed) => new RetryFacts(feed),
+  code,
   conditions: {
     busy: ({ busy }) => busy.size > 0,
     quiet: ({ busy, underway }) => busy.size + underway === 0,
-    // By then, the timeline shows the last wave of the run without jitter.
-    'long-quiet': ({ busy }, { ageMs }) => busy.size === 0 && ageMs('all') > 23_000,
     answered: ({ lastMs }) => lastMs.answer >= 0,
     failed: ({ lastMs }) => lastMs.error >= 0,
     'too-late': ({ lastMs }) => lastMs.lateAnswer >= 0,
@@ -111,6 +111,7 @@ export default definePrimer({
     call: {
       title: 'One try',
       scenario: (knobs) => retrying({ ...ana, tries: 1 }, knobs),
+      opening: { atMs: 2500, decisions: ['send=1@1'] },
       controls: ['send', 'healthy', 'slow', 'down'],
       showMe: {
         answered: [{ until: 'quiet' }, 'healthy', 'send'],
@@ -123,6 +124,8 @@ export default definePrimer({
       title: 'Five tries',
       scenario: (knobs) => retrying({ ...ana, tries: 5 }, knobs),
       knobs: { service: healths.indexOf('down') },
+      // One call is answered, and then the service goes down.
+      opening: { atMs: 4000, decisions: ['service=0@1', 'send=1@500', 'service=2@3000'] },
       controls: ['send', 'healthy', 'slow', 'down'],
       showMe: { retries: [{ until: 'quiet' }, 'down', 'send'], rescued: [{ waitMs: 2000 }, 'healthy'] },
       chart: 'retry',
@@ -135,11 +138,17 @@ export default definePrimer({
       showMe: { 'forty-retry': ['down'], recovered: ['healthy'] },
       ghost: 'storm',
     },
-    waves: { ...burst('Without jitter', doubling, 'three-waves'), holdsAtReply: true },
+    waves: {
+      ...burst('Without jitter', doubling, 'three-waves'),
+      opening: { atMs: 500, decisions: ['send=50@1'] },
+      showMe: {},
+      holdsAtReply: true,
+    },
     jitter: {
       ...burst('With jitter', jittered, 'all-answered'),
       ghost: 'waves',
-      restsWhen: 'long-quiet',
+      // Until its last wave has been answered.
+      ghostLeadMs: 24_000,
     },
     limits: {
       ...outage('New users keep arriving', openCrowd),

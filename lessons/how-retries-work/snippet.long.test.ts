@@ -1,46 +1,54 @@
 import { expect, test } from 'vitest';
-import { healths } from '../../core/simulator/cast/visible-calls.ts';
-import { simulateInto } from '../../core/simulator/sim/simulate.ts';
-import type { TraceRecord } from '../../core/trace/record.ts';
-import { findPython } from '../../e2e/servers/find-program.ts';
-import { needs } from '../../e2e/suite/needs.ts';
-import { runSnippet } from '../kit/fixtures/run-snippet.ts';
+import { type BackoffWait, nextWait } from '../../core/machines/retry/backoff.ts';
+import type { RetryPolicy } from '../../core/machines/retry/policy.ts';
+import { retry } from '../../core/node/machines/index.ts';
+import { inputOf } from '../../core/pictures/stage/read/actors.ts';
+import { runSnippet, serveStatuses } from '../kit/fixtures/run-snippet.ts';
 import primer from './primer.ts';
 
-const driver = `
-result = {'timeouts': [], 'sleeps': []}
-uniform = lambda low, high: low + (high - low) * given['draws'].pop(0)
-sleep = result['sleeps'].append
-def call(timeout):
-  result['timeouts'].append(timeout)
-  if len(result['timeouts']) > given['failures']: return 'answer'
-  raise TimeoutError(f"error {len(result['timeouts'])}")
-try: result['end'] = retry(call, TimeoutError)
-except TimeoutError as error: result['end'] = str(error)
-`;
-const run = (given: object) => runSnippet(new URL('story.md', import.meta.url), driver, given);
+/** @returns the snippet's function, which doesn't sleep, and the policy that it has asked for. */
+async function withoutSleeps(changes: Partial<RetryPolicy> = {}) {
+  const asked: RetryPolicy[] = [];
+  const { request } = await runSnippet(primer, {
+    retry(work: typeof fetch, policy: RetryPolicy) {
+      asked.push(policy);
+      retry(work, policy);
+      return retry(work, { ...policy, backoff: { kind: 'none' }, ...changes });
+    },
+  });
+  return { request: request as typeof fetch, policy: asked[0]! };
+}
 
-test(
-  'the code to copy tries and sleeps as the simulated clients do, then raises the last error',
-  needs(findPython()),
-  () => {
-    const records: TraceRecord[] = [];
-    const scenario = primer.beats['limits']!.scenario({ send: 1, service: healths.indexOf('hung') });
-    simulateInto(records, { seed: 1, scenario });
-    const steps = records.filter((record) => record.kind === 'step').filter(({ actor }) => actor === 'client-1/retry');
-    const secondsIn = (state: string) =>
-      steps.flatMap(({ to, atMs }, i) =>
-        to === state ? [expect.closeTo((steps[i + 1]!.atMs - atMs) / 1000) as unknown] : [],
-      );
-    const draws = steps.flatMap(({ event }) => event['draw'] ?? []);
-    expect(run({ draws, failures: 99 })).toEqual({
-      timeouts: secondsIn('trying'),
-      sleeps: secondsIn('waiting'),
-      end: 'error 4',
-    });
-  },
-);
+test('the code to copy tries and sleeps as the simulated clients do', async () => {
+  const { policy } = await withoutSleeps();
+  const simulated = inputOf(primer.beats['limits']!.scenario({}).actors, 'retry')!;
+  const [printed, real] = [policy, simulated].map(({ totalCalls, tryTimeoutMs, backoff }) => {
+    let wait: BackoffWait | undefined;
+    return [
+      totalCalls,
+      tryTimeoutMs,
+      ...[0.25, 0.5, 0.75].map((draw) => (wait = nextWait(backoff, wait, draw)).delayMs),
+    ];
+  });
+  expect(printed).toEqual(real);
+});
 
-test('it returns the first answer', needs(findPython()), () => {
-  expect(run({ draws: [0.5], failures: 1 })).toEqual({ timeouts: [3, 3], sleeps: [1], end: 'answer' });
+test.each([
+  ['GET', [503, 200], 200, 2],
+  ['GET', [503], 503, 4],
+  ['GET', [404], 404, 1],
+  ['POST', [503], 503, 1],
+])('a %s that is answered with %j ends in %i, after %i requests', async (method, statuses, status, requests) => {
+  const service = await serveStatuses(...statuses);
+  const { request } = await withoutSleeps();
+  expect([(await request(service.url, { method })).status, service.requests]).toEqual([status, requests]);
+});
+
+test('a GET that hangs is tried four times, and a POST once', async () => {
+  const { request } = await withoutSleeps({ tryTimeoutMs: 300 });
+  for (const [method, requests] of Object.entries({ GET: 4, POST: 1 })) {
+    const service = await serveStatuses('hang');
+    await expect(request(service.url, { method })).rejects.toThrow('timeout');
+    await expect.poll(() => service.requests).toBe(requests);
+  }
 });

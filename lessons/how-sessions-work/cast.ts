@@ -3,7 +3,7 @@ import { sessionActor } from '../../core/simulator/cast/session.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import type { Scenario } from '../../core/simulator/scenario/scenario.ts';
 
-const latencyMs = 500;
+export const latencyMs = 500;
 export const timeoutMs = 12_000;
 
 /** Ana and her session. @param registers when she creates the ephemeral znode `/ana`. */

@@ -112,15 +112,15 @@ describe('without its cause, in fifty timings and seeds', () => {
 });
 
 test.each([
-  ['reconnect', ['on("Connected", resume_work)']],
-  ['expiry', ['on("Expired", stop_work)']],
-  ['frozen', []],
-])('in %s, the code points at the handler that was called last', (beat, lines) => {
-  const play = playBeat(primer, beat, 1);
+  ['reconnect', 'pauseBilling', 'resumeBilling'],
+  ['expiry', 'startBilling', 'stopBilling'],
+  ['frozen', 'startBilling', 'startBilling'],
+])('in %s, Ana is at %s just before the reply, and then at %s', (beat, before, after) => {
+  const play = playBeat(primer, beat, 1, { isDrawn: true });
   const pointed = () => play.beat.code.flatMap(({ text }, line) => (play.pointers[line] ? text : []));
-  expect(pointed()).toEqual(lines);
+  expect(pointed()).toEqual([expect.stringContaining(after)]);
   play.seek(play.progress.reply!.atMs - 500);
-  expect(pointed()).toEqual(lines.map(() => 'on("Disconnected", pause_work)'));
+  expect(pointed()).toEqual([expect.stringContaining(before)]);
 });
 
 test('a session that is saved within its last tick has no time to spare', () => {

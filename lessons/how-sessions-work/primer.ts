@@ -1,7 +1,11 @@
 import { isInState } from '../../core/analysis/facts/steps.ts';
+import { counted } from '../../core/text/count.ts';
 import type { Feed } from '../../core/trace/feed.ts';
-import { definePrimer } from '../kit/source/open/primer.ts';
+import { type BeatMoment, definePrimer } from '../kit/source/open/primer.ts';
+import { Billing, isDouble, stopsOnIn } from './billing.ts';
 import { oneClient, timeoutMs } from './cast.ts';
+import { code } from './code/index.ts';
+import { billingDrawing } from './draw-billing.ts';
 
 interface Facts {
   /** The state of Ana's session machine. */
@@ -14,23 +18,25 @@ interface Facts {
   spareMs: number;
   /** How long her znode was missing, once it is back. */
   gapMs?: number;
-  /** The handler for the last event that her library has reported since it first connected. */
-  handler?: string | undefined;
+  /** When her library last reported that it had lost its connection. */
+  suspendedMs: number;
+  billing: Billing | undefined;
 }
 
-const handlers: Partial<Record<string, string>> = {
-  suspended: 'pause_work',
-  connected: 'resume_work',
-  expired: 'stop_work',
-};
-
-function watch(feed: Feed): Facts {
-  const facts: Facts = { state: '', heardMs: 0, expiresMs: Infinity, hasExpired: false, spareMs: Infinity };
-  feed.steps('ana/session').forEach(({ from, to, effects }) => {
+function watch(feed: Feed, _scenario: unknown, beat: string): Facts {
+  const stopsOn = stopsOnIn[beat];
+  const facts: Facts = {
+    state: '',
+    heardMs: 0,
+    expiresMs: Infinity,
+    hasExpired: false,
+    spareMs: Infinity,
+    suspendedMs: 0,
+    billing: stopsOn && new Billing(feed, stopsOn),
+  };
+  feed.steps('ana/session').forEach(({ atMs, to, effects }) => {
     facts.state = to;
-    if (from === null) facts.handler = undefined;
-    for (const { type } of effects)
-      if (facts.handler || type !== 'connected') facts.handler = handlers[type] ?? facts.handler;
+    if (effects.some(({ type }) => type === 'suspended')) facts.suspendedMs = atMs;
   });
   feed.records('session').forEach(({ atMs, change, expiresMs }) => {
     if (change === 'expired') facts.hasExpired = true;
@@ -46,6 +52,9 @@ function watch(feed: Feed): Facts {
   });
   return facts;
 }
+
+/** @param ageMs leaves out the bills that are still on their way in the picture. */
+const billsSoFar = ({ billing }: Facts, { nowMs }: BeatMoment, ageMs = 0) => billing?.billsUntil(nowMs - ageMs) ?? [];
 
 /** Her znode is in place, and her next heartbeat leaves in 2 s. */
 const withNote = { scenario: () => oneClient('once'), startMs: 8000 };
@@ -93,7 +102,8 @@ export default definePrimer({
     },
   },
   watch,
-  pointers: ({ handler }) => (handler ? { [handler]: 'latest call' } : {}),
+  code,
+  drawing: (stage, { billing }) => billingDrawing(stage, billing),
   conditions: {
     dead: (_, { isOn }) => isOn('restart'),
     frozen: (_, { isOn }) => isOn('freeze'),
@@ -103,6 +113,8 @@ export default definePrimer({
     connected: ({ state }) => isInState(state, 'connected'),
     disconnected: ({ state }) => isInState(state, 'suspended'),
     listedAgain: ({ gapMs }) => gapMs !== undefined,
+    billedTwice: (facts, moment) => billsSoFar(facts, moment, 600).filter(isDouble).length >= 2,
+    takenOver: (facts, moment) => billsSoFar(facts, moment, 600).filter(({ byStandby }) => byStandby).length >= 2,
     told: ({ state }) => state === 'expired',
     fooled: ({ hasExpired, state }) => hasExpired && isInState(state, 'connected'),
     warned: ({ hasExpired, state }) => hasExpired && !isInState(state, 'connected'),
@@ -113,6 +125,8 @@ export default definePrimer({
     // ZooKeeper checks once a tick, so a heartbeat can still count just after zero.
     spareMs: ({ spareMs }) => Math.max(0, spareMs),
     sinceKillMs: ({ expiresMs }, { nowMs, ageMs }) => expiresMs - (nowMs - ageMs('kill')),
+    twice: (facts, moment) => counted(billsSoFar(facts, moment).filter(isDouble).length, 'customers'),
+    earlyMs: ({ expiresMs, suspendedMs }) => expiresMs - suspendedMs,
     gapMs: ({ gapMs = 0 }) => gapMs,
     lateMs: ({ expiresMs }, { nowMs }) => nowMs - expiresMs,
     frozenMs: (_, { ageMs }) => ageMs('freeze'),
@@ -132,8 +146,8 @@ export default definePrimer({
       title: 'An ephemeral znode',
       cast: { omits: ['patience'] },
       controls: ['kill'],
-      restsWhen: 'expired',
-      showMe: { expired: ['kill'] },
+      holdsAtReply: true,
+      showMe: { takenOver: ['kill'] },
     },
     reconnect: {
       ...withNote,
@@ -146,8 +160,16 @@ export default definePrimer({
       ...withChart,
       title: 'A long outage',
       controls: ['cut'],
+      waitsAfter: ['billedTwice'],
       restsWhen: 'told',
-      showMe: { expired: ['cut'], told: [{ waitMs: 2000 }, { release: 'cut' }] },
+      showMe: { billedTwice: ['cut'], told: [{ release: 'cut' }] },
+    },
+    paused: {
+      ...withChart,
+      title: 'A long outage, with a pause',
+      controls: ['cut'],
+      holdsAtReply: true,
+      showMe: { disconnected: ['cut'], takenOver: ['cut'] },
     },
     frozen: { ...withChart, title: 'A long pause', controls: ['freeze', 'cut'], showMe: { fooled: ['freeze'] } },
     'free-play': {

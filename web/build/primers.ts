@@ -76,7 +76,7 @@ export function primerStory(
     ...cached(['column', id, form, markdown], undefined, () => liveColumnOf(primer, markdown, html)),
     path: stepOf(id).chapter.name,
     beats: [...posterBeats(primer, beats), ending],
-    snippets: code ? [{ library: 'Python', title: 'The code', ranWith: '', html: '', code }] : [],
+    snippets: code ? [{ library: 'JavaScript', title: 'The code', ranWith: '', html: '', code }] : [],
     next: storyAfter(id),
   };
 }

@@ -24,6 +24,6 @@ test('a primer as text has its prose, the replies that “Show me” gets, and t
   const markdown = primerText(root, locks);
   expect(markdown).toMatch(/^## .+\n\n\w/m);
   expect(markdown).toMatch(/\*\*Bo erased Ana’s line/);
-  expect(markdown).toContain('def add_line(');
+  expect(markdown).toContain('function addLine(');
   expect(markdown.replaceAll(/^```.*?^```/gms, '')).not.toMatch(/[{}]|\]\(#/);
 });

@@ -26,7 +26,7 @@ export function primerSnippet(run: RunAddress, site: string): string {
     Object.entries(knobs).every(([id, value]) => run.knobs[id] === value) &&
     decisions.every((decision) => setup.controls.some((id) => canMake(primer.controls[id]!, decision)));
   if (!isPlayable) return frameOf(run, 'figure', site);
-  const play = new BeatPlay(primer, beat, { decisions });
+  const play = new BeatPlay(primer, beat, decisions.length > 0 ? { decisions } : {});
   const attributes: [string, string][] = [
     ['lesson', primer.id],
     ['beat', beat.id],

@@ -71,7 +71,7 @@ describe('a primer that has been retuned twice', () => {
   });
 
   test('starts a new play in the latest edition, and continues an old play in its own', () => {
-    expect(hashOf(follow(third, '#retry').play)).toBe('#retry?at=0&edition=3');
+    expect(hashOf(follow(third, '#retry').play)).toMatch(/^#retry\?at=4000&edition=3&do=/);
     expect(hashOf(follow(third, link).play)).toBe('#retry?at=0&edition=1&do=send=1@1');
   });
 

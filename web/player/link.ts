@@ -28,7 +28,8 @@ export function openPlay(current: Primer, beat: LiveBeat, query: string): { play
   const parameters = new URLSearchParams(query);
   // The plays of 0.4.0 name no edition. A link to just a beat opens the current one.
   const isPlay = ['at', 'do', 'edition'].some((name) => parameters.has(name));
-  const primer = isPlay ? inEdition(current, parameters.get('edition') ?? '1') : current;
+  if (!isPlay) return { play: new BeatPlay(current, beat), atMs: current.beats[beat.id]!.opening?.atMs ?? 0 };
+  const primer = inEdition(current, parameters.get('edition') ?? '1');
   const at = parameters.get('at') ?? '0';
   if (!/^\d+$/.test(at)) throw new RangeError('Its time isn’t a number of milliseconds.');
   const actions = parameters.get('do')?.split(';').filter(Boolean) ?? [];

@@ -50,7 +50,7 @@ class OpenBeat extends OpenRunSource implements BeatSource {
     this.#isAtRest = isAtRest;
     this.linkProblem = problem;
     // A link may open after the press whose outcome the question asks about.
-    const hasPressed = play.decisions.map(timeOf).some((atMs) => play.progress.sinceMs <= atMs && atMs < play.nowMs);
+    const hasPressed = play.ownDecisions.map(timeOf).some((atMs) => play.progress.sinceMs <= atMs && atMs < play.nowMs);
     this.#hasAnswered = hasPressed && this.status().isAsking;
   }
 
@@ -70,7 +70,7 @@ class OpenBeat extends OpenRunSource implements BeatSource {
   /** Before the first press, there is no step to report. */
   override settle(): RunEvent {
     const event = super.settle();
-    return this.play.decisions.length > 0 ? event : { type: 'blocked' };
+    return this.play.ownDecisions.length > 0 ? event : { type: 'blocked' };
   }
 
   override skip(): RunEvent {

@@ -20,8 +20,8 @@ export class OpenRunSource implements RunSource {
   }
 
   open(): RunEvent {
-    const { restsWhen } = this.play.setup;
-    return { type: restsWhen !== undefined && this.play.holds(restsWhen) ? 'blocked' : 'started' };
+    const { restsWhen, opening } = this.play.setup;
+    return { type: opening || (restsWhen !== undefined && this.play.holds(restsWhen)) ? 'blocked' : 'started' };
   }
 
   frame(isStill: boolean): RunFrame {

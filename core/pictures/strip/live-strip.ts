@@ -1,6 +1,6 @@
-import type { Tone } from '../timeline/timeline.ts';
+import type { Arrow, Tone } from '../timeline/timeline.ts';
 import { clamp } from '../stage/paint/scene.ts';
-import type { StageSession } from '../stage/stage.ts';
+import type { StageFlight, StageSession } from '../stage/stage.ts';
 import type { Track } from '../stage/track.ts';
 import { shortName, type Strip, type StripBar, type StripCalls, type StripMark, type StripRow } from './strip.ts';
 
@@ -8,12 +8,16 @@ import { shortName, type Strip, type StripBar, type StripCalls, type StripMark, 
 export interface LiveStrip {
   /** The most important first. A row that has never had a band isn't drawn. */
   rows: LiveRow[];
+  /** How much time it shows, until it has to stretch. */
+  spanMs: number;
+  /** The row of a shared report, and the messages among which its copies travel. */
+  report?: { id: string; flights: readonly StageFlight[] };
   calls?: StripCalls;
   /** Those of the only client, for a graph of the time that is left. */
   sessions?: { timeoutMs: number; all: readonly StageSession[] };
   /** When each caller that is backing off will try again, by participant. */
   retriesMs: Map<string, number>;
-  harms: readonly { atMs: number; victim: string; culprit?: string | undefined }[];
+  harms: readonly { atMs: number }[];
 }
 
 export interface LiveRow {
@@ -47,10 +51,9 @@ const pastShare = 0.82;
 const mostStretch = 2.5;
 
 /** The window first stretches, to keep the reader's first press in view, and then moves. Going back within it leaves it in place. */
-function periodOf({ calls, sessions }: LiveStrip, view: StripView): Strip['period'] {
+function periodOf({ spanMs }: LiveStrip, view: StripView): Strip['period'] {
   const { nowMs, headMs, pressesMs } = view;
-  const spanMs = calls || sessions ? 28_000 : 18_000;
-  const neededMs = (headMs - (pressesMs[0] ?? headMs) + 2000) / pastShare;
+  const neededMs = (headMs - Math.max(0, (pressesMs[0] ?? headMs) - 2000)) / pastShare;
   const shownMs = clamp(neededMs, spanMs, spanMs * mostStretch);
   const fromMs = clamp(headMs - shownMs * pastShare, 0, nowMs);
   return { fromMs, toMs: fromMs + shownMs };
@@ -64,20 +67,29 @@ export function liveStrip(live: LiveStrip, view: StripView): Strip {
     seenMs: headMs,
     rows: live.rows.filter(({ bands }) => bands.length > 0).map((row) => rowOf(row, live, headMs)),
     graph: graphOf(live, view),
+    arrows: copiesOf(live),
     pressesMs,
     rewoundToMs: nowMs < headMs ? nowMs : undefined,
   };
 }
 
-function rowOf({ id, name, bands, tries = [] }: LiveRow, { retriesMs, harms }: LiveStrip, headMs: number): StripRow {
+/** A lost update shows as two reads that come before either save. */
+function copiesOf({ report, harms }: LiveStrip): Arrow[] {
+  return (report?.flights ?? []).flatMap(({ isPage, isReply, caller, from, to }): Arrow[] => {
+    if (!isPage || !to) return [];
+    const ends = isReply ? { from: report!.id, to: caller } : { from: caller, to: report!.id };
+    const tone = !isReply && harms.some(({ atMs }) => atMs === to.atMs) ? 'harm' : 'calls';
+    return [{ ...ends, sentMs: from.atMs, arrivedMs: to.atMs, tone }];
+  });
+}
+
+function rowOf({ id, name, bands, tries = [] }: LiveRow, { retriesMs }: LiveStrip, headMs: number): StripRow {
   const bars = bands.flatMap(([fromMs, , band], i) => (band ? barOf(band, fromMs, bands[i + 1]?.[0] ?? headMs) : []));
   const dueMs = retriesMs.get(id);
   if (dueMs !== undefined) bars.push({ fromMs: headMs, toMs: dueMs, tone: 'waits', labels: [], isDue: true });
   const marks = tries.map(([atMs, , isAnswered]): StripMark =>
     isAnswered ? { atMs, look: 'dot', tone: 'holds' } : { atMs, look: 'diamond', tone: 'harm' },
   );
-  for (const { atMs, victim, culprit = victim } of harms)
-    if (culprit === id) marks.push({ atMs, look: 'diamond', tone: 'harm', isLarge: true });
   return { kind: 'bars', id, name, short: shortName(name), bars, marks };
 }
 

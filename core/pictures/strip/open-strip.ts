@@ -56,10 +56,16 @@ export function openStrip(feed: Feed, actors: Actors, stage: Stage, harms: LiveS
   const tries = running('retry').length === 1 ? triesOf(feed, calls) : undefined;
   const [session, ...otherSessions] = running('session');
   const timeoutMs = session && otherSessions.length === 0 ? numberOf(session.input, 'timeoutMs') : undefined;
+  const cards = stage.boxes.flatMap((box) => cardRow(feed, box, membersIn(box))).map((row) => ({ ...row, tries }));
+  const [report] = stage.boxes.flatMap((box) => reportRow(feed, box, stage));
+  const hasGraph = (services.length > 0 && !tries) || (zookeeper !== undefined && timeoutMs !== undefined);
   return {
+    spanMs: hasGraph ? 28_000 : report && !zookeeper ? 7500 : 18_000,
+    ...(report && { report: { id: report.id, flights: stage.flights! } }),
     rows: [
       ...services.flatMap((box) => healthRow(feed, box)),
-      ...stage.boxes.flatMap((box) => cardRow(feed, box, membersIn(box))).map((row) => ({ ...row, tries })),
+      // Between the first two workers, so that their arrows cross no row.
+      ...cards.toSpliced(1, 0, ...(report ? [report] : [])),
       ...(zookeeper && running('lock').length > 0 ? [holderRow(feed, zookeeper, stage)] : []),
       wireRow(feed, stage),
     ],
@@ -87,15 +93,30 @@ function healthRow(feed: Feed, box: StageBox): LiveRow[] {
 function cardRow(feed: Feed, box: StageBox, members: readonly Member[]): LiveRow[] {
   const [main] = Object.keys(bandsByMachine).flatMap((id) => members.filter(({ machine }) => machine === id));
   if (box.kind !== 'card' || !main) return [];
-  const own = trackOf(feed, main.steps, ({ to }) => bandsByMachine[main.machine]![to.split('.')[0]!] ?? null, null);
-  const bands = derived(feed, [own, box.condition, box.status], (now): StripBand | null => {
+  // A worker may also read and edit without its lock.
+  const own = [main, ...members.filter(({ machine }) => machine === 'appender' && main.machine === 'lock')].map(
+    ({ machine, steps }) => trackOf(feed, steps, ({ to }) => bandsByMachine[machine]![to.split('.')[0]!] ?? null, null),
+  );
+  const bands = derived(feed, [...own, box.condition, box.status], (now): StripBand | null => {
     const condition = valueAt(box.condition, now);
     if (condition) return fault(condition);
-    const band = latest(own) ?? null;
+    const band = own.map(latest).find(Boolean) ?? null;
     const isMistaken = band?.tone === 'holds' && valueAt(box.status, now)?.isFalse;
     return isMistaken ? { text: 'believes', tone: 'waits', pattern: 'dashed' } : band;
   });
   return [{ id: box.id, name: main.machine === 'breaker' ? 'Breaker' : box.name, bands }];
+}
+
+function reportRow(feed: Feed, box: StageBox, { boxes }: Stage): LiveRow[] {
+  const [part] = box.kind === 'panel' ? box.parts : [];
+  if (part?.is !== 'report') return [];
+  const namesOf = (ids: string[]) => [...new Set(ids)].map((id) => boxes.find((own) => own.id === id)!.name).join(', ');
+  const bands = derived(feed, [part.sheet], (): StripBand => {
+    const { writers, erased } = latest(part.sheet)!;
+    if (erased.length > 0) return { text: 'lost', tone: 'harm' };
+    return writers.length > 0 ? { text: namesOf(writers), tone: 'holds' } : { text: 'unchanged', tone: 'done' };
+  });
+  return [{ id: box.id, name: box.name, bands }];
 }
 
 /** Who really has the lock: the owner of the oldest ephemeral znode. */

@@ -62,10 +62,10 @@ describe('in WebKit', needs(driver), () => {
   });
 
   test('a press in a primer meets its goal', async () => {
-    await open('how-retries-work.html#waves');
-    await eventually(countOf, '#waves .run-stage').toBe(1);
-    await page.click('#waves [data-control]');
-    await eventually(countOf, '#waves[data-done=true]').toBe(1);
+    await open('how-retries-work.html#jitter');
+    await eventually(countOf, '#jitter .run-stage').toBe(1);
+    await page.click('#jitter [data-control]');
+    await eventually(countOf, '#jitter[data-done=true]').toBe(1);
   });
 
   test('dragging a delay causes a late write', async () => {

@@ -5,14 +5,14 @@ import { playGoals } from '../source/open/show-me.ts';
 import { liveStoryOf, withFigureWords } from './live-beats.ts';
 import { liveColumnOf } from './live-column.ts';
 
-const ending = [':::', '::: end: Retry with care. {#end}', '```python', 'retry()', '```', ':::'];
+const ending = [':::', '::: end: Retry with care. {#end}', '```js', 'retry()', '```', ':::'];
 const storyOf = (lines: string[]): string => [...lines, ...ending].join('\n');
 const parse = (lines: string[], primer = retries) => liveStoryOf(primer, storyOf(lines), { html: String });
 const start = ['::: your turn: A call {#call}', '', '- goal answered: Call.'];
 
-test('a beat has its code, its goals with their misses, and a question at its place', () => {
+test('a beat has its goals with their misses, and a question at its place', () => {
   const [beat] = parse([
-    ...start.toSpliced(2, 0, '```python', 'old()', '+new()', '```'),
+    ...start,
     '- ask: Again?',
     '- Yes ✓: It does.',
     '- No [once is enough]: It isn’t.',
@@ -21,7 +21,6 @@ test('a beat has its code, its goals with their misses, and a question at its pl
     '- else ✗: It took {tookMs}.',
   ]).beats;
   expect(beat).toMatchObject({
-    code: [{ isNew: false }, { text: 'new()', isNew: true }],
     goals: [{ misses: [] }, { when: 'failed', misses: [{ when: 'gave-up' }] }],
     ask: {
       after: 1,
@@ -32,6 +31,15 @@ test('a beat has its code, its goals with their misses, and a question at its pl
     },
     replies: [{ tone: 'bad', quotes: ['tookMs'] }],
   });
+});
+
+test('a figure marks what its code adds to that of the figures above it', () => {
+  const figures = ['storm', 'call', 'backoff', 'waves'].flatMap((id) => [`::: A figure {#${id}}`, ':::']);
+  const added = parse(figures.slice(0, -1)).beats.map(({ code }) =>
+    code.flatMap(({ text, isNew }) => (isNew ? text.trim() : [])),
+  );
+  const backoff = ['let waitMs = 1000;', 'await sleep(waitMs);', 'waitMs = Math.min(2 * waitMs, 16_000);'];
+  expect(added).toEqual([[], [], backoff, []]);
 });
 
 test('the ending has the code to copy, and is not among the beats that play', () => {
@@ -95,6 +103,7 @@ test.each([
   ['- at 2 s: Look.', `4: "at 2 s" needs a lesson's finished run`],
   ['- else [Fine]: Done.', '4: a primer keeps no tries'],
   ['- goal failed [2 s]: Fail.', '4: remove the brackets'],
+  ['```js\ncall();\n```', '1: move this figure’s code into a file'],
   ['speed: 2', '4: only a lesson has "speed:"'],
   [':::\n::: remedies: Which? {#retry}', '5: only a lesson has "::: remedies:"'],
 ])('%s is reported with its file and line', (line, problem) => {

@@ -2,6 +2,7 @@
 import { withUnbrokenTimes } from '../../../core/text/count.ts';
 import { type BeatSetup, pressOf, type Primer } from '../source/open/primer.ts';
 import { type BeatIds, idsOfBeat } from './beat-ids.ts';
+import { type BeatLine, codeOfBeats } from './live-code.ts';
 import { checkLinks } from './links.ts';
 import type { Located } from './column-text.ts';
 import { type BeatText, type Item, listedBeatsIn, parseStory, withApostrophes } from './markdown.ts';
@@ -13,7 +14,7 @@ export interface LiveBeat extends BeatIds {
   heading: string;
   /** The paragraph of an embedded figure. */
   html: string;
-  code: { text: string; isNew: boolean; topic?: string }[];
+  code: BeatLine[];
   /** In the last beat: the ending's code, for embeds, which don't show the ending. */
   snippet?: string | undefined;
   goals: { when: string; html: string; misses: BeatReply[] }[];
@@ -33,7 +34,7 @@ export interface BeatReply {
 export interface LiveStory {
   beats: LiveBeat[];
   ending: Extract<Beat, { kind: 'end' }>;
-  /** What readers copy: the ending's fenced block, or else the last beat's. */
+  /** What readers copy: the ending's fenced block. */
   code: string;
 }
 
@@ -60,9 +61,12 @@ export function liveStoryOf(primer: Primer, markdown: string, services: Services
       snippet: end?.fence?.lines.join('\n'),
     };
   });
-  const last = { ...beats.at(-1)!, snippet };
-  const code = snippet ?? last.code.map(({ text }) => text).join('\n');
-  return { beats: beats.with(-1, last), ending: ending!, code };
+  const listings = codeOfBeats(
+    primer,
+    beats.map(({ id }) => id),
+  );
+  const listed = beats.map((beat, at): LiveBeat => ({ ...beat, code: listings[at]! }));
+  return { beats: listed.with(-1, { ...listed.at(-1)!, snippet }), ending: ending!, code: snippet ?? '' };
 }
 
 /**
@@ -125,8 +129,8 @@ function compileBeat(text: BeatText, context: Context): LiveBeat {
   // A former id stays in primer.ts too, because commands, fences and traces use it as a variant.
   for (const id of idsOfBeat(text)) knownName('beat', id, Object.keys(primer.beats));
   if (text.body.text !== '') report(text.body.line, 'move this text into the paragraph above the figure');
-  const code = (fence?.lines ?? []).map(codeLineOf);
-  const beat: LiveBeat = { ...wordsOf(text, context), code, goals: [], replies: [] };
+  if (fence) report(line, 'move this figure’s code into a file of the folder "code"');
+  const beat: LiveBeat = { ...wordsOf(text, context), code: [], goals: [], replies: [] };
   for (const item of text.items) attempt(item.line, undefined, () => addItem(beat, item, context));
   const { goals, replies, ask } = beat;
   if (goals.length > 0 && (replies.length === 0 || replies.at(-1)!.when))
@@ -220,9 +224,4 @@ function checkSetup(setup: BeatSetup, line: number, { primer, attempt }: Context
   checkAll('knob', knobs, Object.keys(primer.knobs));
   checkAll('turn', knobs, Object.keys(primer.turns ?? {}));
   checkAll('ghost', [setup.ghost], Object.keys(primer.beats));
-}
-
-function codeLineOf(source: string): LiveBeat['code'][number] {
-  const [, sign, text = '', topic] = /^(\+?)(.*?)(?: \{fold (.+)\})?$/.exec(source)!;
-  return { text, isNew: sign === '+', ...(topic && { topic }) };
 }

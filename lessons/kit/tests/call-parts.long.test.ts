@@ -38,15 +38,34 @@ test('the dial counts down to the timeout, then to the retry, while the service 
 });
 
 test('a burst fills the workers and the queue, and no more', () => {
-  expect(after(openBeat(retries, 'waves'), 800, 'all')).toContain('5 of 5 slots busy; 5 in the queue');
+  expect(after(openBeat(retries, 'waves', { decisions: [] }), 800, 'all')).toContain(
+    '5 of 5 slots busy; 5 in the queue',
+  );
 });
 
 test('the switch counts, opens for a time, refuses calls and goes half-open', () => {
-  const play = openBeat(breakers, 'trial');
+  const play = openBeat(breakers, 'trial', { decisions: [] });
   expect(after(play, 2000, 'send', 'send')).toContain('the switch is closed, 2 of 3 failures');
   expect(after(play, 2400, 'send')).toContain('the switch is open, for 5.0 s');
   expect(after(play, 100, 'send')).toContain('refused at once; 0 of 12 threads busy');
   expect(after(play, 5000)).toContain('the switch is half-open');
+});
+
+test('the home page stops loading without a breaker, and comes back behind one', () => {
+  expect(after(playBeat(breakers, 'hang', 1, { isDrawn: true }), 0)).toContain('the home page doesn’t load');
+  const play = openBeat(breakers, 'trip');
+  expect(after(play, 0)).toContain('the home page loads; the reviews page loads');
+  expect(after(play, 12_000, 'hung')).toContain('the home page loads; the reviews page says sorry');
+});
+
+test('a hung service has a hollow dot for each call that it says is abandoned', () => {
+  const play = playBeat(breakers, 'hang', 1, { isDrawn: true });
+  play.seek(play.nowMs + 6000);
+  const { shapes } = pictureOf(play.stage, planStage(play.stage, { width: 370, height: 400 }), { atMs: play.nowMs });
+  const dots = shapes.flatMap((shape) =>
+    shape.is === 'path' && shape.look === 'hollow harm' ? shape.d.match(/M/g)! : [],
+  );
+  expect(labelsOf(play)).toContain(`${dots.length} abandoned`);
 });
 
 test('a service says how it is', () => {

@@ -39,7 +39,7 @@ const primer = definePrimer<Facts>({
       nowMs > facts.savedMs!,
   },
   numbers: { ...locks.numbers, editor: (facts) => facts.workers.find(({ state }) => state === 'editing')?.name ?? '' },
-  beats: { hero: { ...setup, cast: locks.cast! } },
+  beats: { hero: { ...setup, opening: undefined, cast: locks.cast! } },
 });
 
 /** Ana and Bo take turns under a lock. Whoever is frozen wakes once the other has saved, and that ends the run. */

@@ -9,7 +9,7 @@ import { drawCaption } from './draw-caption.ts';
 import { winding } from './dot-grids.ts';
 import { polar } from './pen.ts';
 import { roomsOf } from './rooms.ts';
-import { boxesOfKind, frameOf, middleOf, type Scene } from './scene.ts';
+import { boxesOfKind, frameOf, clamp, middleOf, type Scene } from './scene.ts';
 import type { CrowdBox } from '../stage.ts';
 import { valueAt } from '../track.ts';
 
@@ -50,23 +50,23 @@ function tallyOf({ now, stage }: Scene, { tries = [], fates = [] }: CrowdBox): s
 const keptSeatings = 4;
 
 const seatingOf = memoizeRecent(keptSeatings, ({ room, count }: { room: Box; count: number }) => {
-  const { radius, spot } = seatsIn(room, count);
+  const { radius, spot } = seatsIn(room, count, clamp(room.height / (room.width + 8), 1, 2));
   return { radius, seats: Array.from({ length: count }, (_, index) => spot(index)) };
 });
 
-/** Like the seeds of a sunflower, or in rows where the room is low. */
-export function seatsIn(room: Box, count: number): { radius: number; spot: (index: number) => Point } {
+/** Like the seeds of a sunflower, or in rows where the room is low. @param stretch how many times as tall as wide it is. */
+export function seatsIn(room: Box, count: number, stretch = 1): { radius: number; spot: (index: number) => Point } {
   if (room.width > 2 * room.height || count < 12) {
     const { pitch, spot } = winding(room, count, 40);
     return { radius: pitch * 0.38, spot: (index) => spot(count - 1 - index) };
   }
   const reach = Math.min(room.width + 8, room.height) / 2;
-  const radius = (reach * 0.64) / Math.sqrt(count);
-  const centre: Point = [middleOf(room), room.y + room.height / 2];
-  return {
-    radius,
-    spot: (index) => polar(centre, (reach - radius) * Math.sqrt((index + 0.5) / count), index * goldenAngle),
+  const radius = (reach * 0.64) / Math.sqrt(count / Math.sqrt(stretch));
+  const spot = (index: number): Point => {
+    const [x, y] = polar([0, 0], (reach - radius) * Math.sqrt((index + 0.5) / count), index * goldenAngle);
+    return [middleOf(room) + x, room.y + room.height / 2 + y * stretch];
   };
+  return { radius, spot };
 }
 
 function drawMember({ pen, now }: Scene, crowd: CrowdBox, index: number, seat: Point, radius: number): void {

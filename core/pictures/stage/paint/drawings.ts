@@ -4,9 +4,14 @@ import { pathFrames, pathOf } from './plan-path.ts';
 import type { DrawingPainter, StoryDrawing } from './scene.ts';
 import type { Stage } from '../stage.ts';
 
+/** An open run never leaves its thread, so its stage can bring a drawing along, and needs no painter. */
+export interface DrawnStage extends Stage {
+  ownDrawing?: StoryDrawing | undefined;
+}
+
 /** @throws if the stage has a drawing and its painter is missing. A builder removes things that plain boxes would need. */
-export function drawingOf(stage: Stage, painter: DrawingPainter | undefined): StoryDrawing | undefined {
-  if (!stage.drawing) return builtInLayoutOf(stage);
+export function drawingOf(stage: DrawnStage, painter: DrawingPainter | undefined): StoryDrawing | undefined {
+  if (!stage.drawing) return stage.ownDrawing ?? builtInLayoutOf(stage);
   if (!painter) throw new Error(`this stage needs the painter of "${stage.drawing.name}"; pass painterOf(stage)`);
   return painter(stage, stage.drawing.data as never);
 }

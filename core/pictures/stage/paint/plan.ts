@@ -1,6 +1,6 @@
 import { sum } from '../../../collections/sum.ts';
 import type { Box } from '../../shapes/shape.ts';
-import { drawingOf } from './drawings.ts';
+import { drawingOf, type DrawnStage } from './drawings.ts';
 import { phoneWidth } from './phone.ts';
 import { columnsOf, framesAcross, suitsAcross } from './plan-across.ts';
 import { codeGroupsApart, codeWidth, narrowListing, planCode, storyCodeHeight } from './listings/plan-code.ts';
@@ -29,7 +29,7 @@ export const captionRoom = 24;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
 export function planStage(
-  stage: Stage,
+  stage: DrawnStage,
   size: StageSize,
   { code = stage.steps.length > 0, chart = false, painter }: PlanOptions = {},
 ): StagePlan {
@@ -59,7 +59,7 @@ export function planStage(
   const squeezed = stage.isStory && !isAcross ? tiersHeight(stage, tight, width, wireLengths.shortest / 2) : least;
   const free = code || stage.steps.length > 0 ? Math.max(squeezed, height - lower - gap) : height;
   const isTight = isPhone || (!isAcross && tiersHeight(stage, roomy, width, wireLengths.fair) > free);
-  const tallest = stage.isStory ? tallestInStory : tallestAcross;
+  const tallest = stage.isStory || stage.ownDrawing ? tallestInStory : tallestAcross;
   const most =
     isAcross || (stage.isStory && drawing?.framesInRows)
       ? tallest

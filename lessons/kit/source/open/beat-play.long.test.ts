@@ -20,7 +20,7 @@ test.each([7, 16, 333, 30_000])('frames of %i ms give the same reply at the same
 
 test('rewinding undoes a goal, and a press there can end in a miss, from which “Show me” starts again', () => {
   const play = shown('retry');
-  play.seek(play.pressesOf('healthy')[0]);
+  play.seek(play.pressesOf('healthy').at(-1));
   expect(play.progress).toMatchObject({ met: 1, reply: undefined });
   play.press({ control: 'down' });
   play.seek(30_000);
@@ -32,14 +32,14 @@ test('rewinding undoes a goal, and a press there can end in a miss, from which �
 
 test('after a rewind, pressing the choice that is already on drops the presses that came later', () => {
   const play = shown('retry');
-  play.seek(play.pressesOf('healthy')[0]! - 100);
+  play.seek(play.pressesOf('healthy').at(-1)! - 100);
   play.press({ control: 'down' });
   play.seek(30_000);
-  expect(play.pressesOf('healthy')).toEqual([]);
+  expect(play.ownDecisions).toMatchObject([{ knob: 'send' }]);
 });
 
 test('the needed control is pointed at, and presses that would change nothing are ignored', () => {
-  const play = openBeat(retries, 'retry');
+  const play = openBeat(retries, 'retry', { decisions: [] });
   expect(statusOf(play).needed).toBe('send');
   play.press({ control: 'send' });
   play.seek(500);
@@ -67,6 +67,27 @@ test('the clock stops for a question, and at a reply that quotes the picture', (
   play.advance(100_000);
   expect(play.progress.reply?.atMs).toBe(play.nowMs);
   expect(play.progress.reply?.html).toContain(String(play.number('retrying')));
+});
+
+test('a play begins with its opening, which is no press of the reader’s, and starts again from there', () => {
+  const play = openBeat(retries, 'retry');
+  const opened = [play.nowMs, play.decisions, statusOf(play)];
+  expect([play.holds('answered'), statusOf(play).isTouched]).toEqual([true, false]);
+  play.press({ control: 'send' });
+  expect(statusOf(play).isTouched).toBe(true);
+  play.restart();
+  expect([play.nowMs, play.decisions, statusOf(play)]).toEqual(opened);
+  expect(openBeat(retries, 'retry', { decisions: [] }).nowMs).toBe(0);
+});
+
+test('a ghost that leads is there before the press, and then follows that press', () => {
+  const play = openBeat(retries, 'jitter');
+  const waves = () => play.ghost!.strip.calls!.seconds.flatMap((counts, second) => (counts ? second : []));
+  const before = waves();
+  expect(before).toHaveLength(5);
+  play.seek(2000);
+  play.press({ control: 'all' });
+  expect(waves()).toEqual(before.map((second) => second + 2));
 });
 
 test('a ghost is the other beat under the same presses, also after a rewind', () => {

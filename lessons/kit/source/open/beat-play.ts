@@ -1,9 +1,15 @@
 import { wordsOf } from '../../../../core/pictures/timeline/lanes/words-of.ts';
 import type { Harm } from '../../../../core/analysis/check/harm.ts';
 import type { Stage } from '../../../../core/pictures/stage/stage.ts';
-import { instantAt, valueAt } from '../../../../core/pictures/stage/track.ts';
+import type { DrawnStage } from '../../../../core/pictures/stage/paint/drawings.ts';
 import { longestPlayMs, Play, type PlayAction, rewindMs } from '../../../../core/simulator/play/play.ts';
-import { timeOf, type Decision, type TimedDecision } from '../../../../core/simulator/scenario/decision.ts';
+import {
+  formatDecision,
+  parseDecision,
+  timeOf,
+  type Decision,
+  type TimedDecision,
+} from '../../../../core/simulator/scenario/decision.ts';
 import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import { openStage } from '../../../../core/pictures/stage/read/open-stage.ts';
 import { openStrip } from '../../../../core/pictures/strip/open-strip.ts';
@@ -13,6 +19,7 @@ import type { Knobs } from '../../../../core/trace/record.ts';
 import { defaultKnobs } from '../../knobs.ts';
 import { canMake, valueOf, type Press } from './controls.ts';
 import type { BeatSetup, BeatMoment, Primer } from './primer.ts';
+import { followCode } from './programs.ts';
 import { quotedNumber } from './quoted-number.ts';
 import { type GoalProgress, nextOnGrid, Referee } from './referee.ts';
 import { patienceMs, playGoals, type TimedPress } from './show-me.ts';
@@ -20,14 +27,17 @@ import type { LiveBeat } from '../../story/live-beats.ts';
 
 interface Options {
   seed?: number;
-  decisions?: readonly Decision[];
+  /** By default, the play begins with its beat's `opening`. */
+  decisions?: readonly Decision[] | undefined;
   /** Without a stage, a play is several times cheaper. */
   isDrawn?: boolean;
 }
 
 interface View {
   referee: Referee;
-  drawing: { stage: Stage; strip: ReturnType<typeof openStrip> } | undefined;
+  drawing:
+    | { stage: DrawnStage; strip: ReturnType<typeof openStrip>; pointersAt?: (atMs: number) => string[] }
+    | undefined;
   /** Where steps stop, in ascending order. */
   stepsMs: number[];
   reply?: GoalProgress['reply'];
@@ -47,10 +57,10 @@ export class BeatPlay {
   /** The presses that “Show me” has yet to make. Undefined unless it is playing. */
   script: TimedPress[] | undefined;
   readonly #isDrawn: boolean;
-  #play: Play<View>;
+  #play!: Play<View>;
   #ghost: BeatPlay | undefined;
 
-  constructor(primer: Primer, beat: LiveBeat, { seed = primer.seed, decisions = [], isDrawn = true }: Options = {}) {
+  constructor(primer: Primer, beat: LiveBeat, { seed = primer.seed, decisions, isDrawn = true }: Options = {}) {
     this.primer = primer;
     this.beat = beat;
     this.seed = seed;
@@ -59,7 +69,7 @@ export class BeatPlay {
     this.scenario = this.setup.scenario(this.knobs);
     this.startMs = this.setup.startMs ?? 0;
     this.#isDrawn = isDrawn;
-    this.#play = this.#open(decisions);
+    this.#open(decisions);
   }
 
   get nowMs(): number {
@@ -72,6 +82,12 @@ export class BeatPlay {
 
   get decisions(): readonly TimedDecision[] {
     return this.#play.decisions;
+  }
+
+  /** Those that weren't there when the reader arrived. */
+  get ownDecisions(): readonly TimedDecision[] {
+    const given = this.setup.opening?.decisions;
+    return given ? this.decisions.filter((decision) => !given.includes(formatDecision(decision))) : this.decisions;
   }
 
   /** The run itself, for its link and its limits. */
@@ -89,9 +105,7 @@ export class BeatPlay {
 
   /** The other run, under the same presses. */
   get ghost(): BeatPlay | undefined {
-    if (!this.setup.ghost) return undefined;
-    this.#ghost ??= this.#openGhost(true);
-    this.#ghost.seek(this.nowMs);
+    this.#keepGhostInStep();
     return this.#ghost;
   }
 
@@ -107,10 +121,9 @@ export class BeatPlay {
     return { met: metMs.length, sinceMs: metMs.at(-1) ?? this.startMs, reply };
   }
 
-  /** For each line of the beat's code, the words beside it at the cursor. */
+  /** For each line of the beat's code, who is there at the cursor. */
   get pointers(): string[] {
-    const pointers = Object.entries(valueAt(this.#play.view.referee.pointers, instantAt(this.nowMs)) ?? {});
-    return this.beat.code.map(({ text }) => pointers.find(([code]) => text.includes(code))?.[1] ?? '');
+    return this.#play.view.drawing?.pointersAt?.(this.nowMs) ?? [];
   }
 
   /** Whether the clock should wait for the reader at this very instant. */
@@ -177,7 +190,7 @@ export class BeatPlay {
   approach(toMs: number): boolean {
     const hasArrived = this.#play.approach(toMs);
     // The ghost keeps pace, so that it needn't catch up all at once.
-    this.ghost?.seek(this.nowMs);
+    this.#keepGhostInStep();
     return hasArrived;
   }
 
@@ -218,14 +231,15 @@ export class BeatPlay {
 
   restart(): void {
     this.script = this.#ghost = undefined;
-    this.#play = this.#open([]);
+    this.#open(undefined);
   }
 
   /**
    * Schedules the presses that meet the remaining goals. It rehearses them first, and starts again from the beginning if they
    * wouldn't work from here.
+   * @param isFresh it has just started again.
    */
-  showMe(): void {
+  showMe(isFresh = false): void {
     if (this.beat.goals.length === 0) return;
     if (this.progress.reply) this.restart();
     const rehearsal = new BeatPlay(this.primer, this.beat, {
@@ -235,10 +249,9 @@ export class BeatPlay {
     });
     rehearsal.seek(this.nowMs);
     this.script = playGoals(rehearsal);
-    const isFresh = this.nowMs === this.startMs && this.decisions.length === 0;
     if (rehearsal.progress.met === this.beat.goals.length || isFresh) return;
     this.restart();
-    this.showMe();
+    this.showMe(true);
   }
 
   #act({ control: id, value: wanted }: Press): void {
@@ -251,19 +264,23 @@ export class BeatPlay {
       control.is === 'fault'
         ? { type: value ? 'begin' : 'end', fault: control.fault }
         : { type: 'turn', knob: control.knob, value: control.is === 'slider' ? value : control.value };
+    if (this.setup.ghostLeadMs) this.#ghost = undefined;
     if (this.#ghost) this.ghost!.#play.act(action);
     this.#play.act(action);
   }
 
-  #open(decisions: readonly Decision[]): Play<View> {
+  #open(given: readonly Decision[] | undefined): void {
     const { seed, scenario, startMs, primer } = this;
-    const observe = (feed: Feed): View => ({
-      referee: new Referee(feed, this, (nowMs, sinceMs) => this.#momentAt(nowMs, sinceMs)),
-      drawing: this.#isDrawn ? drawingOn(feed, this) : undefined,
-      stepsMs: this.setup.stepMs ? [] : stepsOn(feed, scenario),
-    });
+    const opening = given ? undefined : this.setup.opening;
+    const decisions = given ?? opening?.decisions.map((text) => parseDecision(text));
+    const observe = (feed: Feed): View => {
+      const referee = new Referee(feed, this, (nowMs, sinceMs) => this.#momentAt(nowMs, sinceMs));
+      const drawing = this.#isDrawn ? drawingOn(feed, this, referee.facts) : undefined;
+      return { referee, drawing, stepsMs: this.setup.stepMs ? [] : stepsOn(feed, scenario) };
+    };
     const onTick = ({ referee }: View, atMs: number) => referee.judge(atMs);
-    return new Play({ seed, scenario, turns: primer.turns, decisions, startMs, observe, onTick });
+    this.#play = new Play({ seed, scenario, turns: primer.turns, decisions, startMs, observe, onTick });
+    if (opening) this.#play.seek(opening.atMs);
   }
 
   #momentAt(nowMs: number, sinceMs: number): BeatMoment {
@@ -276,8 +293,15 @@ export class BeatPlay {
     };
   }
 
-  #openGhost(isDrawn: boolean, decisions = this.decisions): BeatPlay {
-    const beat = { ...this.beat, id: this.setup.ghost!, goals: [] };
+  #keepGhostInStep(): void {
+    const { ghost, ghostLeadMs = 0 } = this.setup;
+    if (!ghost) return;
+    this.#ghost ??= this.#openGhost(true, ghostLeadMs > 0 && this.decisions.length === 0 ? undefined : this.decisions);
+    this.#ghost.seek(this.nowMs + ghostLeadMs);
+  }
+
+  #openGhost(isDrawn: boolean, decisions: Options['decisions']): BeatPlay {
+    const beat = { ...this.beat, id: this.setup.ghost!, goals: [], code: [] };
     return new BeatPlay(this.primer, beat, { seed: this.seed, decisions, isDrawn });
   }
 
@@ -306,13 +330,21 @@ export class BeatPlay {
   }
 }
 
-function drawingOn(feed: Feed, { primer, setup, scenario: { actors, network } }: BeatPlay): View['drawing'] {
+function drawingOn(
+  feed: Feed,
+  { primer, beat, setup, scenario: { actors, network } }: BeatPlay,
+  facts: unknown,
+): View['drawing'] {
   const harms: Harm[] = [];
   primer.judge?.(feed, (harm) => harms.push(harm));
   const boxes = Object.entries(primer.names ?? {}).map(([id, name]) => ({ id, name }));
   const cast = { ...plainNaming, actors, words: wordsOf(actors), harms, boxes, latencyMs: network.latencyMs };
   const stage = openStage(feed, { ...cast, ...primer.cast, ...setup.cast });
-  return { stage, strip: openStrip(feed, actors, stage, harms) };
+  return {
+    stage: { ...stage, ownDrawing: primer.drawing?.(stage, facts) },
+    strip: openStrip(feed, actors, stage, harms),
+    ...(beat.code.length > 0 && { pointersAt: followCode(feed, primer, beat.id, actors) }),
+  };
 }
 
 /** A step stops a little after its event, so that a message rests halfway along its wire. */

@@ -8,7 +8,7 @@ import type { Primer } from './primer.ts';
 
 /** @returns a primer as Explore and the command line run it: each beat is a variant. */
 export function modelOf(primer: Primer, lanes: readonly LaneOf[], outcome: readonly OutcomeReader[]): Model {
-  const { id, title, question, path, seed, knobs, turns = {}, sources, beats, judge } = primer;
+  const { id, title, question, path, seed, knobs, turns = {}, sources, beats, judge, code } = primer;
   return {
     id,
     title,
@@ -28,6 +28,7 @@ export function modelOf(primer: Primer, lanes: readonly LaneOf[], outcome: reado
       claims: [],
     })),
     figure: { lanes },
+    code,
     outcome: judge ? [harmsBy(judge), ...outcome] : outcome,
   };
 }

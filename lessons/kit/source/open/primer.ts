@@ -1,6 +1,9 @@
 import type { Harm } from '../../../../core/analysis/check/harm.ts';
 import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
+import type { StoryDrawing } from '../../../../core/pictures/stage/paint/scene.ts';
 import type { Cast } from '../../../../core/pictures/stage/read/cast.ts';
+import type { Program, ProgramCode } from '../../../../core/pictures/stage/read/code/listing.ts';
+import type { Stage } from '../../../../core/pictures/stage/stage.ts';
 import type { Feed } from '../../../../core/trace/feed.ts';
 import type { Knobs } from '../../../../core/trace/record.ts';
 import type { Model } from '../../model.ts';
@@ -27,8 +30,8 @@ export type Move =
   | { until: string }
   | { waitMs: number };
 
-/** By a piece of code: the words beside the line that has it, such as `{ 'report.read': 'Ana, Bo' }`. */
-export type CodePointers = Readonly<Record<string, string>>;
+/** Like a lesson's `code`. It also gets the id of the beat, except in Explore and on the command line. */
+export type BeatCodeChooser = (program: Program, beat?: string) => ProgramCode | undefined;
 
 type CastOptions = Partial<Omit<Cast, 'actors' | 'words' | 'harms'>>;
 
@@ -47,6 +50,11 @@ export interface BeatSetup {
   scenario: (knobs: Knobs) => Scenario;
   /** The run has gone on for this long when the reader arrives. */
   startMs?: number;
+  /**
+   * The play that the reader finds, so that the figure doesn't open on idle boxes. A link names all of its play's decisions, so
+   * a change to this needs no new edition.
+   */
+  opening?: { atMs: number; decisions: readonly string[] } | undefined;
   controls: readonly string[];
   /** What differs from the primer's. */
   cast?: CastOptions;
@@ -60,6 +68,8 @@ export interface BeatSetup {
   foldsChart?: boolean;
   /** Another beat, which runs under the same presses for comparison. It needn't be in the story. */
   ghost?: string;
+  /** The ghost runs this far ahead. Until the first press it plays its own `opening`, so that there is something to compare with. */
+  ghostLeadMs?: number;
   /** A condition: nothing is on its way. The clock then waits for a press, so that the result stays in sight. */
   restsWhen?: string;
   /** Stops the clock at the reply. Use it if the reply quotes a number that the picture shows changing. */
@@ -86,12 +96,14 @@ export interface Primer<Facts = unknown> extends Pick<
   cast?: CastOptions;
   controls: Readonly<Record<string, BeatControl>>;
   /** Subscribes to a run. @returns an object that it keeps up to date. */
-  watch: (feed: Feed, scenario: Scenario) => Facts;
+  watch: (feed: Feed, scenario: Scenario, beat: string) => Facts;
   conditions: Readonly<Record<string, (facts: Facts, moment: BeatMoment) => boolean>>;
   /** What replies quote. One whose name ends in `Ms` is shown as a duration. */
   numbers?: Readonly<Record<string, (facts: Facts, moment: BeatMoment) => number | string>>;
-  /** Where the run is in the beat's code. */
-  pointers?: (facts: Facts, moment: BeatMoment) => CodePointers;
+  /** Chooses each beat's listing, from the files in the folder `code`. */
+  code?: BeatCodeChooser | undefined;
+  /** Replaces the plain boxes. The stage and the facts grow with the run. */
+  drawing?: (stage: Stage, facts: Facts) => StoryDrawing | undefined;
   /** Subscribes to a run, and reports each harm at the record that does it. */
   judge?: (feed: Feed, report: (harm: Harm) => void) => void;
   /** The picture on its card: an instant of a beat's “Show me”. */

@@ -2,7 +2,7 @@ import { instantAt, setValue, valueAt, type Track } from '../../../../core/pictu
 import { tickMs } from '../../../../core/simulator/play/replay.ts';
 import type { Scenario } from '../../../../core/simulator/scenario/scenario.ts';
 import type { Feed } from '../../../../core/trace/feed.ts';
-import type { BeatMoment, CodePointers, Primer } from './primer.ts';
+import type { BeatMoment, Primer } from './primer.ts';
 import type { LiveBeat, BeatReply } from '../../story/live-beats.ts';
 
 /** Goals are judged at a play's ticks, so that the frame rate can't change a verdict. */
@@ -19,12 +19,11 @@ export interface GoalProgress {
 /** Follows one run of a beat, and notes when each goal is met. */
 export class Referee {
   readonly metMs: number[] = [];
-  readonly pointers: Track<CodePointers> = [];
+  readonly facts: unknown;
   /** The reply to the last goal or to a miss, and the run's own numbers at that instant. */
   ending: { reply: BeatReply; atMs: number; numbers: Map<string, number | string> } | undefined;
   readonly #primer: Primer;
   readonly #beat: LiveBeat;
-  readonly #facts: unknown;
   readonly #momentAt: (nowMs: number, sinceMs: number) => BeatMoment;
   /** The conditions that are also needed after a rewind. */
   readonly #tracks = new Map<string, Track<boolean>>();
@@ -42,17 +41,17 @@ export class Referee {
     this.#startMs = startMs;
     for (const name of [restsWhen, ...controls.map((id) => primer.controls[id]!.disabledWhen)])
       if (name) this.#tracks.set(name, []);
-    this.#facts = primer.watch(feed, scenario);
+    this.facts = primer.watch(feed, scenario, beat.id);
   }
 
   /** @param nowMs how far the run has got. */
   holds(condition: string, nowMs: number, sinceMs = this.sinceMs): boolean {
-    return this.#primer.conditions[condition]!(this.#facts, this.#momentAt(nowMs, sinceMs));
+    return this.#primer.conditions[condition]!(this.facts, this.#momentAt(nowMs, sinceMs));
   }
 
   /** @param nowMs how far the run has got. */
   number(name: string, nowMs: number, sinceMs = this.sinceMs): number | string {
-    return this.#primer.numbers![name]!(this.#facts, this.#momentAt(nowMs, sinceMs));
+    return this.#primer.numbers![name]!(this.facts, this.#momentAt(nowMs, sinceMs));
   }
 
   /** Looks up a control's `disabledWhen` or the beat's `restsWhen`, at any instant so far. */
@@ -69,8 +68,6 @@ export class Referee {
     if (atMs <= this.#startMs) return;
     const fits = ({ when }: Pick<BeatReply, 'when'>) => when === undefined || this.holds(when, atMs);
     for (const [when, track] of this.#tracks) setValue(track, { atMs, seq: atMs }, fits({ when }));
-    const pointers = this.#primer.pointers?.(this.#facts, this.#momentAt(atMs, this.sinceMs));
-    if (pointers) setValue(this.pointers, { atMs, seq: atMs }, pointers);
     const { goals, replies } = this.#beat;
     const goal = goals[this.metMs.length];
     if (!goal || this.ending) return;

@@ -39,7 +39,7 @@ export function statusOf(play: BeatPlay): PlayStatus {
     pointers: play.pointers,
     isShowing: script !== undefined,
     isPastReply: play.setup.holdsAtReply === true && nowMs > (play.progress.reply?.atMs ?? Infinity),
-    isTouched: play.decisions.length > 0,
+    isTouched: play.ownDecisions.length > 0,
     limit: play.run.limit,
   };
 }

@@ -35,11 +35,11 @@ test('no failure stands before the hang, and a queue that is refused at once doe
   expect(1000 * seconds.findIndex((counts) => Boolean(counts?.failed))).toBeGreaterThan(hangsMs);
   const strip = liveStrip(play.strip, { nowMs: play.nowMs, headMs: play.headMs, pressesMs: [] });
   const shapes = stripShapes(planStrip(strip, { width: 736, height: 178 }));
-  expect(shapes).toContainEqual(expect.objectContaining({ text: `${refused.find(Boolean)} refused` }));
+  expect(shapes).toContainEqual(expect.objectContaining({ text: `${refused.find(Boolean)} refused at once` }));
 });
 
 test('each failed call of a burst has a retry that is due, and is then sent', () => {
-  const play = openBeat(retries, 'waves');
+  const play = openBeat(retries, 'waves', { decisions: [] });
   play.press({ control: 'all' });
   const sentMs = play.nowMs;
   play.seek(sentMs + 1500);
@@ -54,6 +54,17 @@ test('the lock moves on while its frozen holder still believes', () => {
   const play = playBeat(locks, 'frozen-holder', 1, { isDrawn: true });
   expect(wordsOf(play, 'Lock').slice(0, 2)).toEqual(['Ana', 'Bo']);
   expect(wordsOf(play, 'Ana').slice(0, 4)).toEqual(['waits', 'holds', 'frozen', 'believes']);
+});
+
+test('a lost update shows as two reads before either save', () => {
+  const play = playBeat(locks, 'two-workers', 1, { isDrawn: true, reactionMs: [0, 0] });
+  const { arrows } = liveStrip(play.strip, { nowMs: play.nowMs, headMs: play.headMs, pressesMs: [] });
+  expect(arrows!.map(({ from, to, tone }) => `${from} → ${to}: ${tone}`)).toEqual([
+    'report → ana: calls',
+    'report → bo: calls',
+    'ana → report: calls',
+    'bo → report: harm',
+  ]);
 });
 
 test('a cut wire gets a row, in words', () => {

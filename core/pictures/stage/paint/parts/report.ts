@@ -20,7 +20,7 @@ import { valueAt } from '../../track.ts';
 import type { NameLookup, PartKind } from './kind.ts';
 
 interface Row {
-  /** Absent in a row that continues the one above. */
+  /** Absent in a row that continues the one above, and in a line from before the run. */
   by?: string;
   tone?: string;
   /** In place of the stroke that stands for the line's content. The first that fits is used. */
@@ -32,6 +32,8 @@ interface Row {
 
 /** A lower sheet has its rows side by side. */
 const lowestSheet = 60;
+/** They stand for what the report held before the run. */
+const oldLines: Row[] = [0.9, 1, 0.7].map((share) => ({ tone: 'done', share }));
 
 export const draftPart: PartKind<PartOf<'draft'>> = {
   draw: drawDraft,
@@ -64,7 +66,7 @@ function drawReport(scene: Scene, part: PartOf<'report'>, room: Box): void {
     rows.push({ ...look, by: refused.by, texts: [`${copied}, not v${version}`, copied] });
     if (room.height >= lowestSheet) rows.push({ ...look, texts: ['refused'] });
   }
-  const size = writers.length > 0 ? counted(writers.length, 'lines') : 'empty';
+  const size = `${writers.length} new`;
   drawSheet(scene, rows, room, version === undefined ? size : `now v${version}`, version === undefined ? '' : 'ink');
 }
 
@@ -74,14 +76,17 @@ function drawDraft(scene: Scene, part: PartOf<'draft'>, room: Box): void {
   if (room.width === 0) {
     const card = frameOf(scene, part.owner);
     const [y, tone] = [centreOf(card)[1], draft?.isOld ? 'waits' : 'calls'] as const;
-    if (version) drawTag(scene, version, tone, [card.x + 2, y, 'end']);
-    else if (draft) drawPage(scene, [card.x - 9, y], 12, tone);
+    // It stands at the edge that faces the report.
+    const [edge, out] = scene.stage.isMirrored ? [card.x + card.width, 1] : [card.x, -1];
+    if (version) drawTag(scene, version, tone, [edge - 2 * out, y, out > 0 ? 'start' : 'end']);
+    else if (draft) drawPage(scene, [edge + 9 * out, y], 12, tone);
     return;
   }
   // The lock takes the card's right side.
   const free = { ...room, width: room.width - (scene.stage.lock && room.width > 140 ? 44 : 0) };
   const paper = inset(free, Math.max(0, free.width - 140) / 2, 2);
-  if (!draft && room.height > 150) return scene.pen.mark(markOf(scene.stage, part.owner), centreOf(room), 32);
+  const radius = Math.min(26, room.height / 3);
+  if (!draft && radius > 14) return scene.pen.mark(markOf(scene.stage, part.owner), centreOf(room), radius, 'done');
   if (!draft) return scene.pen.rect('dashed thinly o2', paper, 4);
   const share = clamp(((stoppedMsOf(scene, part.owner) ?? scene.now.atMs) - draft.fromMs) / part.editMs, 0, 1);
   const rows: Row[] = [...draft.writers.slice(0, -1).map((by) => ({ by })), { by: part.owner, tone: 'calls', share }];
@@ -114,21 +119,22 @@ function drawSheet(scene: Scene, rows: readonly Row[], room: Box, caption: strin
     }
     return;
   }
-  const height = room.width > 90 && room.height > 120 ? 32 : 21;
+  const height = room.height > (room.width > 90 ? 120 : 240) ? 32 : 21;
   const count = Math.floor((room.height - 20) / height);
   const cellAt = (index: number): Box => ({ ...room, y: room.y + 2 + index * height, height });
   for (let index = 1; index <= count; index++)
     pen.line('hair', [room.x + 5, cellAt(index).y], [room.x + room.width - 5, cellAt(index).y]);
-  for (const [index, row] of rows.slice(-count).entries()) drawRow(scene, row, cellAt(index), height > 21 ? 11 : 8);
+  for (const [index, row] of [...oldLines, ...rows].slice(-count).entries())
+    drawRow(scene, row, cellAt(index), height > 21 && room.width > 90 ? 11 : 8);
   pen.text(look, [middleOf(room), (cellAt(count).y + room.y + room.height) / 2 - 1], caption);
 }
 
 function drawRow(scene: Scene, { by, tone = 'ink', texts, isStruck, share = 1 }: Row, cell: Box, radius: number): void {
   const { pen, stage } = scene;
   const [x, y] = [cell.x + radius * 1.6, centreOf(cell)[1]];
-  const left = by === undefined && cell.width < 90 ? cell.x + 5 : x + radius * 1.6;
+  const left = by === undefined && (cell.width < 90 || !texts) ? cell.x + 5 : x + radius * 1.6;
   const width = cell.x + cell.width - left - 3;
-  if (isStruck) pen.rect(`tint ${tone}`, inset(cell, 2, 1), 3);
+  if (isStruck) pen.rect(`ground ${tone}`, inset(cell, 2, 1), 3);
   if (by !== undefined) pen.mark(markOf(stage, by), [x, y], radius, tone);
   const size = radius > 8 ? 15 : 13;
   if (texts) {

@@ -14,7 +14,7 @@ import type { PartKind } from './kind.ts';
 
 /** Beyond this many, a queue's label has to tell its length. */
 const mostDots = 180;
-/** The places of a service without a limit. Further calls share them. */
+/** A service without a limit gets this many places at a time. */
 const openPlaces = 20;
 const moveMs = 200;
 const queueWeight = 3.6;
@@ -86,9 +86,10 @@ function recentJobs({ now }: Scene, jobs: readonly StageJob[]): StageJob[] {
 
 export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box, { isColumn = false } = {}): void {
   const { pen, now, plan } = scene;
-  const count = Math.min(mostDots, part.count ?? openPlaces);
-  const queue = part.queue?.places ? part.queue : undefined;
   const jobs = recentJobs(scene, part.jobs);
+  const busiest = jobs.reduce((most, { slot }) => Math.max(most, slot + 1), 1);
+  const count = Math.min(mostDots, part.count ?? Math.ceil(busiest / openPlaces) * openPlaces);
+  const queue = part.queue?.places ? part.queue : undefined;
   const owner = boxesOfKind(scene.stage, 'panel').find(({ parts }) => parts.includes(part));
   const symptom = plan.isTight ? undefined : valueAt(owner?.status ?? [], now)?.symptom;
   const [left, right] = captionSlots(scene, { ...part, jobs, queue }, room, symptom);

@@ -1,0 +1,15 @@
+import { buildLine, report, zk } from './app.js';
+
+// @at appender:reading
+const copy = await report.read();
+// @at appender:editing
+copy.lines.push(await buildLine());
+// @at appender:waiting
+const lock = await zk.lock('/lock');
+try {
+  // @at appender:saving
+  await report.save(copy);
+} finally {
+  // @at appender:leaving
+  await lock.release();
+}

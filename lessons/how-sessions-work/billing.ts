@@ -1,0 +1,77 @@
+/**
+ * Who bills the customers. No machine does that, since it has no effect on the session: it follows from what Ana has heard,
+ * and from when ZooKeeper ends her session.
+ */
+import { killed } from '../../core/analysis/facts/faults.ts';
+import { instantAt, setValue, type Track, valueAt } from '../../core/pictures/stage/track.ts';
+import type { Feed } from '../../core/trace/feed.ts';
+import { latencyMs } from './cast.ts';
+
+/** The first of her library's events at which Ana's code stops billing. */
+type StopsOn = 'nothing' | 'expired' | 'suspended';
+
+/** By beat. Nobody bills in the others. */
+export const stopsOnIn: Partial<Record<string, StopsOn>> = {
+  countdown: 'nothing',
+  ephemeral: 'nothing',
+  expiry: 'expired',
+  paused: 'suspended',
+  reconnect: 'suspended',
+  frozen: 'suspended',
+};
+
+/** The next customer's bill is due this often. */
+export const billGapMs = 1500;
+
+export type Activity = 'billing' | 'paused' | 'stopped' | 'frozen' | 'dead';
+
+/** One customer's bill, and who has sent it. */
+export interface CustomerBill {
+  atMs: number;
+  byAna: boolean;
+  byStandby: boolean;
+}
+
+export class Billing {
+  /** When the standby hears that Ana's session has expired. */
+  takeoverMs = Infinity;
+  readonly #code: Track<Activity> = [];
+  readonly #fault: Track<Activity | null> = [];
+
+  constructor(feed: Feed, stopsOn: StopsOn) {
+    const reactions: Partial<Record<string, Activity>> = {
+      connected: 'billing',
+      ...(stopsOn !== 'nothing' && { expired: 'stopped' }),
+      ...(stopsOn === 'suspended' && { suspended: 'paused' }),
+    };
+    feed.steps('ana/session').forEach((step) => {
+      for (const activity of step.effects.flatMap(({ type }) => reactions[type] ?? []))
+        setValue(this.#code, step, activity);
+    });
+    feed.records('fault').forEach((record) => {
+      if (killed(record)) setValue(this.#fault, record, 'dead');
+      else if (record.fault.type === 'pause')
+        setValue(this.#fault, record, record.change === 'begins' ? 'frozen' : null);
+    });
+    feed.records('session').forEach(({ atMs, change }) => {
+      if (change === 'expired') this.takeoverMs = Math.min(this.takeoverMs, atMs + latencyMs);
+    });
+  }
+
+  /** @returns undefined until she has connected. */
+  activityAt(atMs: number): Activity | undefined {
+    return valueAt(this.#fault, instantAt(atMs)) ?? valueAt(this.#code, instantAt(atMs));
+  }
+
+  /** While nobody bills, the next customer waits. */
+  billsUntil(untilMs: number): CustomerBill[] {
+    const bills: CustomerBill[] = [];
+    for (let atMs = billGapMs; atMs <= untilMs; atMs += billGapMs) {
+      const bill = { atMs, byAna: this.activityAt(atMs) === 'billing', byStandby: atMs >= this.takeoverMs };
+      if (bill.byAna || bill.byStandby) bills.push(bill);
+    }
+    return bills;
+  }
+}
+
+export const isDouble = ({ byAna, byStandby }: CustomerBill): boolean => byAna && byStandby;
