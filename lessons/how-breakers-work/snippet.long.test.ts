@@ -7,7 +7,7 @@ import primer from './primer.ts';
 /** The snippet, with another pause. The test decides when its calls time out. */
 async function reviewsWith(openForMs: number) {
   const timeouts: { ms: number; expire: () => void }[] = [];
-  const { getReviews } = await runSnippet(primer, {
+  const { getReviews } = await runSnippet<{ getReviews: (url: string) => Promise<string[]> }>(primer, {
     circuitBreaker: (work: typeof fetch, options: object) => circuitBreaker(work, { ...options, openForMs }),
     console: { warn() {} },
     AbortSignal: {

@@ -9,14 +9,14 @@ import primer from './primer.ts';
 /** @returns the snippet's function, which doesn't sleep, and the policy that it has asked for. */
 async function withoutSleeps(changes: Partial<RetryPolicy> = {}) {
   const asked: RetryPolicy[] = [];
-  const { request } = await runSnippet(primer, {
+  const { request } = await runSnippet<{ request: typeof fetch }>(primer, {
     retry(work: typeof fetch, policy: RetryPolicy) {
       asked.push(policy);
       retry(work, policy);
       return retry(work, { ...policy, backoff: { kind: 'none' }, ...changes });
     },
   });
-  return { request: request as typeof fetch, policy: asked[0]! };
+  return { request, policy: asked[0]! };
 }
 
 test('the code to copy tries and sleeps as the simulated clients do', async () => {

@@ -1,10 +1,11 @@
-import { compileFunction } from 'node:vm';
 import { expect, test } from 'vitest';
 import { applyDecisions } from '../../core/simulator/scenario/decision.ts';
 import { streams } from '../../core/simulator/sim/server/streams.ts';
 import { simulateInto } from '../../core/simulator/sim/simulate.ts';
 import { Feed } from '../../core/trace/feed.ts';
 import type { TraceRecord } from '../../core/trace/record.ts';
+import type { Replay } from '../kit/fixtures/listings/replay.ts';
+import { World } from '../kit/fixtures/listings/world.ts';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import { playAtRandom } from '../kit/source/open/show-me.ts';
 import { Billing, stopsOnIn } from './billing.ts';
@@ -27,10 +28,10 @@ test.each(['expiry', 'paused', 'frozen', 'ephemeral', 'countdown'])(
       const listeners: Record<string, () => void> = {};
       const zk = { create() {}, on: (type: string, listener: () => void) => (listeners[type] = listener) };
       const verbs = { start: 'billing', resume: 'billing', pause: 'paused', stop: 'stopped' };
-      const calls = Object.entries(verbs).map(([verb, to]) => [`${verb}Billing`, () => (activity = to)]);
-      const globals = { hosts: '', connect: () => zk, ...Object.fromEntries(calls) };
+      const calls = Object.entries(verbs).map(([verb, to]) => [`${verb}Billing`, () => (activity = to)] as const);
       const code = play.beat.code.map(({ text }) => text).join('\n');
-      await compileFunction(`return (async () => {${code}})()`, Object.keys(globals))(...Object.values(globals));
+      const world = new World({ code, inputs: {}, machine: '' } as Replay);
+      await world.run({ hosts: '', connect: () => zk, ...Object.fromEntries(calls) });
       feed.steps('ana/session').forEach(({ atMs, effects }) => {
         for (const { type } of effects) listeners[type]?.();
         if (atMs > play.startMs) expect(billing.activityAt(atMs), `seed ${seed}, ${atMs} ms`).toBe(activity);
@@ -53,9 +54,10 @@ test('the outage that bills customers twice bills nobody twice if Ana pauses', (
   }
 });
 
-test('however the wire is cut and mended, a pause bills nobody twice', () => {
+test('a wire that is cut again and again can delay the warning, and the reply then admits the double bill', () => {
   const plays = seeds.map((seed) => openBeat(primer, 'paused', { seed, isDrawn: false }));
   for (const play of plays) playAtRandom(play, 120_000, streams(play.seed)('reader'));
-  expect(new Set(plays.map((play) => play.number('twice')))).toEqual(new Set(['0 customers']));
-  expect(plays.filter((play) => play.holds('takenOver')).length).toBeGreaterThan(5);
+  const judged = plays.filter(({ progress }) => progress.reply);
+  expect(new Set(judged.map(({ progress }) => progress.reply!.tone))).toEqual(new Set(['good', 'bad']));
+  for (const play of judged) expect(play.progress.reply!.tone === 'bad').toBe(play.holds('anyBilledTwice'));
 });

@@ -113,6 +113,7 @@ export default definePrimer({
     connected: ({ state }) => isInState(state, 'connected'),
     disconnected: ({ state }) => isInState(state, 'suspended'),
     listedAgain: ({ gapMs }) => gapMs !== undefined,
+    anyBilledTwice: (facts, moment) => billsSoFar(facts, moment).some(isDouble),
     billedTwice: (facts, moment) => billsSoFar(facts, moment, 600).filter(isDouble).length >= 2,
     takenOver: (facts, moment) => billsSoFar(facts, moment, 600).filter(({ byStandby }) => byStandby).length >= 2,
     told: ({ state }) => state === 'expired',

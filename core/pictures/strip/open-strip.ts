@@ -65,7 +65,9 @@ export function openStrip(feed: Feed, actors: Actors, stage: Stage, harms: LiveS
     rows: [
       ...services.flatMap((box) => healthRow(feed, box)),
       // Between the first two workers, so that their arrows cross no row.
-      ...cards.toSpliced(1, 0, ...(report ? [report] : [])),
+      ...cards.slice(0, 1),
+      ...(report ? [report] : []),
+      ...cards.slice(1),
       ...(zookeeper && running('lock').length > 0 ? [holderRow(feed, zookeeper, stage)] : []),
       wireRow(feed, stage),
     ],

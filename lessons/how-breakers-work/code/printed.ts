@@ -32,7 +32,7 @@ export const tripping: Printed<'call'> = {
     {"text":"let failures = 0;"},
     {"text":""},
     {"text":"export async function guardedCall() {"},
-    {"text":"  if (state !== 'closed') {"},
+    {"text":"  if (state === 'open') {"},
     {"text":"    return { ok: false, error: 'refused' };","at":["breaker:open"]},
     {"text":"  }"},
     {"text":"  const result = await callService({ timeoutMs: 5000 });","at":["breaker:closed"],"name":"call"},

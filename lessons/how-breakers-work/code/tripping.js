@@ -4,7 +4,7 @@ let state = 'closed';
 let failures = 0;
 
 export async function guardedCall() {
-  if (state !== 'closed') {
+  if (state === 'open') {
     // @at breaker:open
     return { ok: false, error: 'refused' };
   }

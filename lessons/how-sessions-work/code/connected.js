@@ -2,6 +2,6 @@ import { connect } from 'zootrope/client';
 import { hosts, startBilling } from './app.js';
 
 // @at session:connecting @name connect
-const zk = await connect(hosts, { timeoutMs: 12_000 });
+await connect(hosts, { timeoutMs: 12_000 });
 // @at session:connected session:suspended session:expired
 startBilling();

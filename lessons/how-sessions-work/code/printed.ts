@@ -3,7 +3,7 @@ import type { Printed } from '../../kit/code/listing.ts';
 
 export const connected: Printed<'connect'> = {
   lines: [
-    {"text":"const zk = await connect(hosts, { timeoutMs: 12_000 });","at":["session:connecting"],"name":"connect"},
+    {"text":"await connect(hosts, { timeoutMs: 12_000 });","at":["session:connecting"],"name":"connect"},
     {"text":"startBilling();","at":["session:connected","session:suspended","session:expired"]},
   ],
 };

@@ -11,6 +11,10 @@ import locks from '../../how-locks-work/primer.ts';
 import sessions from '../../how-sessions-work/primer.ts';
 import { runSnippet } from '../fixtures/run-snippet.ts';
 
+interface Worker {
+  addLine: (report: object, line: string) => Promise<void>;
+}
+
 /** A worker's way to the server, which the test can cut. Its `connect` replaces the snippet's. */
 async function linkUnder(chroot: string) {
   const proxy = await faultProxy(readConnectString(zookeeper!).servers[0]!);
@@ -42,7 +46,7 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
           if (turns.at(-1) !== who) turns.push(who);
           return new Promise((resolve) => setTimeout(resolve, 10));
         },
-      }).catch((error: Error) => error.name);
+      }).catch((error: unknown) => (error as Error).name);
     const anasEnd = bill('Ana', ana);
     await expect.poll(() => turns).toEqual(['Ana']);
     void bill('the standby', standby);
@@ -57,6 +61,7 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
     return {
       read: () => setImmediate(structuredClone(stored)),
       async save({ lines }: typeof stored, { ifVersion = stored.version } = {}) {
+        await setImmediate();
         if (ifVersion !== stored.version) throw new Error('refused');
         stored = { lines, version: ifVersion + 1 };
       },
@@ -65,7 +70,7 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
 
   test('two workers that add lines at once lose none, and none is refused', async () => {
     const report = versionedReport();
-    const workers = await Promise.all((await twoLinks()).map(({ connect }) => runSnippet(locks, { connect })));
+    const workers = await Promise.all((await twoLinks()).map(({ connect }) => runSnippet<Worker>(locks, { connect })));
     await Promise.all(workers.flatMap(({ addLine }, at) => [addLine(report, `${at}a`), addLine(report, `${at}b`)]));
     expect((await report.read()).lines.sort()).toEqual(['0a', '0b', '1a', '1b']);
   });
@@ -73,7 +78,7 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
   test('a holder that has lost the lock erases nothing, and can add her line in a new session', async () => {
     const report = versionedReport();
     const links = await twoLinks();
-    const start = async (at: number) => (await runSnippet(locks, { connect: links[at]!.connect }))['addLine'];
+    const start = async (at: number) => (await runSnippet<Worker>(locks, { connect: links[at]!.connect })).addLine;
     const [ana, bo] = [await start(0), await start(1)];
     async function readAndStall() {
       const copy = await report.read();

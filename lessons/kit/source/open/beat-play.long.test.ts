@@ -35,7 +35,7 @@ test('after a rewind, pressing the choice that is already on drops the presses t
   play.seek(play.pressesOf('healthy').at(-1)! - 100);
   play.press({ control: 'down' });
   play.seek(30_000);
-  expect(play.ownDecisions).toMatchObject([{ knob: 'send' }]);
+  expect(play.pressesOf('healthy')).toEqual(openBeat(retries, 'retry').pressesOf('healthy'));
 });
 
 test('the needed control is pointed at, and presses that would change nothing are ignored', () => {
