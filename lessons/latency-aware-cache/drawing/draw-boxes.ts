@@ -111,8 +111,8 @@ export function drawCustomers(scene: Scene, tiers: StageTiers): void {
   const refused = countOf(fates, 'refused');
   const waiting = countOf(fates, 'waiting');
   if (hasRoomForWaiting && late > 0 && refused > 0) drawTally(scene, frame, 2, 'refused', [`${refused} refused`]);
-  else if (hasRoomForWaiting && waiting > 0)
-    drawTally(scene, frame, 2, 'waiting', [`${waiting} waiting`, `${waiting} new`]);
+  else if (hasRoomForWaiting && waiting > 0 && !scene.plan.isTight)
+    drawTally(scene, frame, 2, 'waiting', [`${waiting} waiting`]);
   drawTally(scene, frame, 1, 'served', [`${served} in time`]);
   if (late > 0) drawTally(scene, frame, 0, 'late', [`${late} over 1 s`, `${late} late`]);
   else if (refused > 0) drawTally(scene, frame, 0, 'refused', [`${refused} refused`]);

@@ -112,13 +112,17 @@ export function customerCharges(run: Run, charges: readonly Charge[]): LedgerCus
   return charges.map(({ step, isRepeat }) => ({ ...instantOf(step), tone: isRepeat ? amissAt(run, step) : 'holds' }));
 }
 
+export const uncharged: Change<SlipContent> = [
+  beforeStart,
+  { text: '$0', notes: ['so far'], tone: 'done', isBlank: true },
+];
+
 export function totalOf({ charges, price }: LedgerCustomer): LedgerSlip['content'] {
-  return trackFrom(
-    charges.map((charge, index) => [
-      charge,
-      { text: `−$${price * (index + 1)}`, notes: ['in total'], tone: charge.tone },
-    ]),
-  );
+  const totals = charges.map((charge, index): Change<SlipContent> => [
+    charge,
+    { text: `−$${price * (index + 1)}`, notes: ['in total'], tone: charge.tone },
+  ]);
+  return trackFrom([uncharged, ...totals]);
 }
 
 export const cart: Status = { text: 'Your cart', tone: 'done' };

@@ -9,7 +9,7 @@ import { addressOf } from '../../stage/read/actors.ts';
 import { beforeStart } from '../../stage/read/open-tracks.ts';
 import type { Run } from '../../stage/read/run.ts';
 import { participantOf } from '../../../trace/participant-of.ts';
-import { bankOf, customerOf, hasBank, paymentLine, paymentSlip, paymentsOf } from './build-bank.ts';
+import { bankOf, customerOf, hasBank, paymentLine, paymentSlip, paymentsOf, uncharged } from './build-bank.ts';
 import { type Change, localMessage, timedOut, trackFrom } from './build-entries.ts';
 import { answerTo, isQuestion, questionLine, timedSlip } from './build-program-bank.ts';
 import { mostRows } from './build-program.ts';
@@ -40,7 +40,12 @@ export function triesLedger(run: Run, stage: Stage, price: number): StageLedger 
       ? requests.flatMap((request, row) => [requestSlip(run, tries, request, row), timedSlip(run, request, row, price)])
       : [
           ...Array.from({ length: rows }, (_, row) => trySlip(shop.id, tries, row, rows)),
-          ...requests.map((payment, row) => paymentSlip(run, payment, row, price)),
+          ...requests
+            .map((payment, row) => paymentSlip(run, payment, row, price))
+            .map(({ content, ...slip }) => ({
+              ...slip,
+              content: slip.row === 0 ? [...trackFrom([uncharged]), ...content] : content,
+            })),
         ],
     lines: [
       ...purchases,

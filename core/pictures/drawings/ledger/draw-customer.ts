@@ -2,14 +2,14 @@
 import { type Box, textWidth, wrapLines } from '../../shapes/shape.ts';
 import { things } from '../../stage/paint/parts/thing.ts';
 import { faded, markOf } from '../../stage/paint/pen.ts';
-import { baseline, centreOf, inset, type Scene, writeFitting } from '../../stage/paint/scene.ts';
+import { baseline, centreOf, clamp, inset, type Scene, writeFitting } from '../../stage/paint/scene.ts';
 import { screenMsOf } from '../../stage/screen-clock.ts';
 import { hasHappened, valueAt } from '../../stage/track.ts';
 import { counted } from '../../../text/count.ts';
 import type { LedgerCustomer } from './data.ts';
 
 /** A phone's height over its width. */
-const phoneShape = 1.95;
+const phoneShape = 2.3;
 /** How long the phone ripples after a tap. */
 const tapMs = 300;
 
@@ -24,13 +24,13 @@ function drawPhone(scene: Scene, customer: LedgerCustomer, box: Box): void {
   const { pen, now, plan } = scene;
   const { text, short = text, tone } = valueAt(customer.screen, now)!;
   const screen = things.phone.draw(pen, tone === 'harm' ? 'ground harm' : 'backdrop', box);
-  const size = plan.isTight ? 13 : 18;
+  const fitsAt = (size: number) => text.split(' ').every((word) => textWidth(word, size, true) <= screen.width - 4);
+  const size = (screen.height > 120 ? [plan.isTight ? 17 : 22, 18] : []).find(fitsAt) ?? 13;
   const [x] = centreOf(screen);
-  const y = screen.y + screen.height - (plan.isTight ? 22 : screen.height * 0.24);
-  const fits = text.split(' ').every((word) => textWidth(word, size) <= screen.width);
-  const lines = wrapLines(fits ? text : short, screen.width, size);
+  const lines = wrapLines(textWidth(text.split(' ')[0]!, size) <= screen.width ? text : short, screen.width, size);
+  const bottom = screen.y + screen.height * (screen.height > 100 ? 0.88 : 0.98);
+  const top = bottom - (lines.length - 0.5) * (size + 1);
   const lettering = { look: `strong ${tone === 'done' ? 'ink' : tone}`, size, width: screen.width - 2 };
-  const top = y - ((lines.length - 1) * (size + 1)) / 2;
   for (const [row, line] of lines.entries())
     writeFitting(
       scene,
@@ -43,12 +43,14 @@ function drawPhone(scene: Scene, customer: LedgerCustomer, box: Box): void {
     const part = (screenMsOf(clock, now.atMs) - screenMsOf(clock, atMs)) / tapMs;
     if (tone === 'calls' && part > 0 && part < 1) pen.rect(`line calls ${faded(1 - part)}`, inset(box, -5 * part), 14);
   }
-  drawNotifications(scene, customer, inset({ ...screen, height: y - size - 2 - screen.y }, 2, 2));
+  drawNotifications(scene, customer, inset({ ...screen, height: top - size / 2 - screen.y }, 2, 2));
 }
 
 /** One for each charge, or their sum if they don't all fit. */
-function drawNotifications({ pen, now, plan }: Scene, { charges, price }: LedgerCustomer, room: Box): void {
-  const pitch = plan.isTight ? 20 : 27;
+function drawNotifications({ pen, now }: Scene, { charges, price }: LedgerCustomer, room: Box): void {
+  // The same in every run with up to three charges, so that two runs can be compared.
+  const pitch = clamp(Math.min(room.height / Math.max(3, charges.length), room.width / 2), 20, 56);
+  const size = Math.max(13, Math.round(pitch * 0.58));
   const made = charges.filter((charge) => hasHappened(charge, now));
   const shown = charges.length * pitch <= room.height + 2 ? made : made.slice(-1);
   for (const [row, { tone }] of shown.entries()) {
@@ -56,7 +58,7 @@ function drawNotifications({ pen, now, plan }: Scene, { charges, price }: Ledger
     const amount = `−$${(price * made.length) / shown.length}`;
     pen.rect(tone === 'harm' ? 'solid harm' : 'paper', banner, 5);
     const look = `strong ${tone === 'harm' ? 'onpill' : 'ink'}`;
-    pen.text(look, centreOf(banner), room.width > 80 ? `Bank ${amount}` : amount, plan.isTight ? 13 : 14);
+    pen.text(look, centreOf(banner), amount, size);
   }
 }
 

@@ -7,6 +7,7 @@ import { markOf, mix } from '../../stage/paint/pen.ts';
 import {
   arrowhead,
   baseline,
+  boxesOfKind,
   centreOf,
   clamp,
   fitsIn,
@@ -18,7 +19,7 @@ import {
 import { screenMsOf } from '../../stage/screen-clock.ts';
 import type { StageBox } from '../../stage/stage.ts';
 import { hasHappened, type Instant, valueAt } from '../../stage/track.ts';
-import type { LedgerLine, LedgerMessage, LedgerRows, SlipContent, StageLedger } from './data.ts';
+import type { LedgerLine, LedgerMessage, LedgerRows, LedgerSlip, SlipContent, StageLedger } from './data.ts';
 import { drawCustomer } from './draw-customer.ts';
 import { drawSlip, drawSlipContent } from './draw-slip.ts';
 import { overpassHeight, rowsIn } from './layout.ts';
@@ -46,9 +47,15 @@ export function drawLedgerBox(scene: Scene, ledger: StageLedger, box: StageBox):
   const body = inset(placeOf(scene, ledger, box.id, { row: 0, rows: ledger.rows }), margin, 2);
   if (ledger.customer?.box === box.id) drawCustomer(scene, ledger.customer, body);
   for (const slip of slips) {
-    const content = valueAt(slip.content, scene.now);
+    const content = contentOf(scene, ledger, box, slip.content);
     if (content) drawSlip(scene, content, inset(placeOf(scene, ledger, box.id, slip), margin, isTight ? 1.5 : 3));
   }
+}
+
+/** A phone has room for few labels. A payer's notes only number its tries, so they give way to what the services have found. */
+function contentOf({ plan, now }: Scene, { layout }: StageLedger, box: StageBox, track: LedgerSlip['content']) {
+  const content = valueAt(track, now);
+  return content && plan.isTight && layout !== 'stock' && box.kind === 'card' ? { ...content, notes: [] } : content;
 }
 
 function drawName(scene: Scene, name: string, room: Box, size: number, anchor: TextAnchor[2] = 'start'): void {
@@ -68,7 +75,7 @@ function drawStackedCard(scene: Scene, ledger: StageLedger, card: StageBox): voi
   const isDead = condition === 'dead';
   const isFrozen = condition === 'frozen';
   const halted = isDead ? 'crashed' : isFrozen ? 'frozen' : undefined;
-  const own = valueAt(track, now)!;
+  const own = contentOf(scene, ledger, card, track)!;
   const content: SlipContent = halted ? { ...own, text: halted, short: halted, tone: 'done' } : own;
   const look = isDead ? 'dashed' : content.tone === 'harm' ? 'ground harm' : 'lit';
   pen.rect(look, inset(frame, 0.75), plan.isTight ? 7 : 10);
@@ -129,6 +136,21 @@ export function drawShipping(scene: Scene, { shipping = [] }: StageLedger): void
   }
 }
 
+/** A dotted wire shows where a payer's request will go, until one has gone there. */
+export function drawIdleWires(scene: Scene, ledger: StageLedger): void {
+  const payers = boxesOfKind(scene.stage, 'card').map(({ id }) => id);
+  const services = ledger.columns
+    .flat()
+    .filter((id) => ![...payers, ledger.customer?.box].includes(id) && !(id in ledger.cards));
+  const begun = ledger.lines.filter(({ request }) => hasHappened(request.from, scene.now));
+  for (const { box, row } of ledger.slips.filter((slip) => payers.includes(slip.box)))
+    for (const to of services) {
+      if (begun.some(({ caller, service }) => caller.box === box && caller.row === row && service.box === to)) continue;
+      const { start, end } = laneBetween(placeOf(scene, ledger, box, { row }), placeOf(scene, ledger, to, { row }), 0);
+      scene.pen.line('wire dotted', start, end);
+    }
+}
+
 export function drawLedgerLine(scene: Scene, ledger: StageLedger, line: LedgerLine): void {
   if (hasHappened(line.until, scene.now)) return;
   const caller = placeOf(scene, ledger, line.caller.box, line.caller);
@@ -138,7 +160,9 @@ export function drawLedgerLine(scene: Scene, ledger: StageLedger, line: LedgerLi
   // Slanted lines cross, so their replies stay only if something went wrong.
   const isClutter =
     centreOf(caller)[1] !== centreOf(service)[1] && !line.reply.fate && hasHappened(line.reply.to, scene.now);
-  if (!isClutter) drawMessage(scene, line.reply, laneBetween(service, caller, 1));
+  // The payer's slip repeats an ordinary reply's label.
+  const labels = scene.plan.isTight && ledger.layout !== 'stock' ? [] : line.reply.labels;
+  if (!isClutter) drawMessage(scene, { ...line.reply, labels }, laneBetween(service, caller, 1));
 }
 
 interface Lane {
@@ -151,7 +175,7 @@ interface Lane {
 }
 
 function laneBetween(from: Box, to: Box, side: number): Lane {
-  const offset = side * clamp(from.height * 0.13, 4, 16);
+  const offset = side * clamp(from.height * 0.13, 4, 24);
   const port = (own: Box, other: Box): Point => [
     own.x < other.x ? own.x + own.width : own.x,
     centreOf(own)[1] + offset,
@@ -173,7 +197,7 @@ function drawMessage(scene: Scene, message: LedgerMessage, { start, end, side, h
   const part = progressOf(scene, message);
   const fate = part === 1 ? message.fate : undefined;
   const length = Math.abs(end[0] - start[0]);
-  const radius = plan.isTight ? 4.5 : 7;
+  const radius = clamp(Math.min(height, length) / 11, plan.isTight ? 4.5 : 7, 13);
   // Low rows leave no room for “lost” beside the line, so it takes the place of the rest of the line.
   const isLow = height < (plan.isTight ? 44 : 64);
   const reach = {
@@ -196,9 +220,9 @@ function drawMessage(scene: Scene, message: LedgerMessage, { start, end, side, h
   }
   if (fate === 'lost') pen.line('wire dotted', tip, end);
   const [x, y] = mix(start, end, 0.5);
-  const offset = (plan.isTight || isLow ? 9.5 : 12) + (fate === 'lost' ? radius - 1 : 0);
+  const offset = Math.max(plan.isTight || isLow ? 9.5 : 12, radius + 4) + (fate === 'lost' ? radius - 1 : 0);
   // In a lower row, a reply's label would touch that of the next row's request.
-  if (height >= (plan.isTight && side > 0 && !fate ? 41 : 36) && start[1] === end[1])
+  if (height >= (plan.isTight && !fate ? 41 : 36) && start[1] === end[1])
     drawLabel(scene, message, fate !== undefined, [x, y + side * offset], length);
   else if (side < 0 && start[1] !== end[1] && !plan.isTight) {
     // Beside its start, on the side that it slants away from.

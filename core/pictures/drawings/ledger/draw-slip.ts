@@ -8,7 +8,7 @@ import { baseline, centreOf, clamp, inset, type Scene, writeFitting } from '../.
 import type { SlipContent } from './data.ts';
 
 /** A slip that has a box to itself grows to this height. */
-const tallest = { roomy: 190, tight: 130 };
+const tallest = { roomy: 280, tight: 200 };
 
 export function drawSlip(scene: Scene, content: SlipContent, room: Box): void {
   const { tone, isBlank, shelf, wait } = content;

@@ -5,7 +5,7 @@ import type { LedgerRows, StageLedger } from './data.ts';
 
 /** Columns and the gaps between them, by turns, as shares of the width. */
 const layouts = {
-  tries: { wide: [19, 5, 21, 29, 26], narrow: [22, 3, 23, 26, 26] },
+  tries: { wide: [23, 4, 22, 27, 24], narrow: [27, 3, 20, 26, 24] },
   keys: { wide: [16.5, 2, 23.5, 10, 17, 14, 17], narrow: [18, 1, 26, 5, 22, 9, 19] },
   stock: { wide: [42, 16, 25, 4, 13], narrow: [43, 14, 23, 2, 18] },
 };
