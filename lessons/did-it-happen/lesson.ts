@@ -104,6 +104,8 @@ const theBank = amendLane(charges('The bank', account, asked), ({ id, spans, arr
   };
 });
 
+const theShop = attemptsLane('shop', 'The shop', 'shop/retry');
+
 /** Three causes of the same timeout. One try is enough to show them. */
 const silence = (knobs: Partial<Knobs>) => ({ knobs: { tries: 1, serviceMs: 1000, ...knobs }, axisMs: 5000 });
 
@@ -175,7 +177,9 @@ export default lesson({
     'tries-made': (trace) => counted(triesIn(trace).length, 'tries'),
   },
   axisMs: 14_000,
-  lanes: [theBank, attemptsLane('shop', 'The shop', 'shop/retry')],
+  lanes: [theBank, theShop],
+  // A story's drawing shows every message, and their arrows would pile up on its small timeline.
+  storyLanes: [amendLane(theBank, () => ({ arrows: [] })), theShop],
   remedies: {
     'ask-first': {
       title: 'Ask the bank before trying again',

@@ -57,17 +57,20 @@ export function triesLedger(run: Run, stage: Stage, price: number): StageLedger 
   };
 }
 
-/** A shop that asks before it retries makes two requests in one try, and each has a row from when it is sent. */
+/** A shop that asks before it retries makes two requests in one try, and each has a row. */
 function requestSlip(run: Run, tries: Track<StageTry>, request: Transfer, row: number): LedgerSlip {
   const { from, sent, answer } = request;
   const begun = tries.filter(([atMs, , { phase }]) => phase === 'calling' && atMs <= sent.atMs);
   const { box, content } = trySlip(participantOf(from), tries, begun.length - 1, Infinity);
   const [, waiting, ...ended] = content;
-  const start: Change<SlipContent> = [sent, waiting![2]];
+  const start: Change<SlipContent>[] = [
+    [beforeStart, { text: `call ${row + 1}`, tone: 'done', isBlank: true }],
+    [sent, waiting![2]],
+  ];
   if (!isQuestion(run, request) || !answer?.ended || answer.ended.kind === 'lost')
-    return { box, row, content: [...trackFrom([start]), ...ended] };
+    return { box, row, content: [...trackFrom(start), ...ended] };
   const heard: SlipContent = { text: `“${answerTo(request)}”`, notes: ['question'], tone: 'done' };
-  return { box, row, content: trackFrom([start, [answer.ended, heard]]) };
+  return { box, row, content: trackFrom([...start, [answer.ended, heard]]) };
 }
 
 /** All that the shop knows of a try: an answer, or that none came in time. */
