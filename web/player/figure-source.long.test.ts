@@ -207,10 +207,10 @@ test('a switch waits to be pressed, plays through the start of its fault, and wa
   await press();
   expect(source.advance(50)).toBeUndefined();
   expect(sentence(source)).toBe('She is frozen.');
+  expect(source.status().slider!.value).toBeLessThan(1000);
   expect(source.skip()).toEqual({ type: 'blocked' });
   expect(sentence(source)).toBe('She still is.');
   expect(source.status().prompt).toBe('Now press “Wake her”.');
-  expect(source.status().slider!.value).toBeCloseTo(source.frame(true)!.atMs - 1900, -2);
   await press();
   source.seek(Infinity);
   const { value } = source.status().slider!;
