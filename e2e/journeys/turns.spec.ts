@@ -72,6 +72,7 @@ test('a fix marks only what has changed, and its old lines can be hidden', async
   const figure = await openFigure(page, 'lease.html#fencing?option=fenced');
   await expect(figure.locator('ins .changed').first()).toContainText('token');
   await expect(figure.getByRole('deletion').first()).toBeVisible();
+  await button(figure, 'All the code').click();
   await figure
     .getByRole('button', { name: /^Hide \d old line/ })
     .first()

@@ -104,6 +104,8 @@ test('a drag shows its result at once, and its release plays the run without giv
   expect(source.status()).toMatchObject({ verdict: { html: 'Lost.' }, isDone: false });
   expect(await drag(source, 22_000, true)).toEqual({ type: 'started' });
   expect(source.frame(true)!.progress).toBe(0);
+  // The rest of the slider is simulated meanwhile, for the next drag.
+  expect(source.status().isComparing).toBe(true);
   expect(source.status()).toMatchObject({
     verdict: undefined,
     goals: [{ isMet: false }],

@@ -94,7 +94,7 @@ export class FigureSource implements BeatSource {
   setActive(isActive: boolean): void {
     this.#isActive = isActive;
     const shown = this.#shown;
-    if (isActive && this.#hasActed && shown?.isJudged && shown.pick === this.#pick) void this.#compare(shown);
+    if (isActive && this.#hasActed && (shown?.isJudged || shown?.triesBefore) && shown.pick === this.#pick) void this.#compare(shown);
   }
 
   frame(isStill: boolean): RunFrame | undefined {
@@ -146,7 +146,8 @@ export class FigureSource implements BeatSource {
 
   status(): BeatStatus {
     const shown = this.#shown;
-    const state = { pick: this.#pick, reason: this.#reason, tries: this.#tries, shown };
+    const tries = (shown?.isJudged === false && shown.triesBefore) || this.#tries;
+    const state = { pick: this.#pick, reason: this.#reason, tries, shown };
     const status = figureStatus(this.#beat, state, this.#hasActed);
     this.#isDone ||= status.isDone;
     if (this.#isLinkInvalid && !this.#hasActed)
@@ -396,10 +397,13 @@ export class FigureSource implements BeatSource {
     const sentences = take.stops.map(({ at }) => at).join();
     const isRetold = reason === 'replay' && this.#told.has(sentences);
     if (this.#hasActed && reason !== 'drag' && reason !== 'rest') this.#told.add(sentences);
-    // The handle's trail would give away how the run that is about to play ends.
-    const trail = reason === 'replay' ? findTry(script, this.#tries, pick) : undefined;
-    if (trail?.isTrail) this.#tries = this.#tries.filter((each) => each !== trail);
     this.#shown = { take, run, pick, reason, isRetold, sentencesSeen: 0, isJudged: false };
+    // The runs along the slider are simulated while this one plays, so that the next drag finds them.
+    if (reason === 'replay' && take.verdict) {
+      const own = findTry(script, this.#tries, pick);
+      this.#shown.triesBefore = this.#tries.filter((each) => each !== own || !own.isTrail);
+      this.#count(this.#shown);
+    }
     if (atMs !== undefined) run.seek(atMs);
     this.#rate = rateOf(this.#shown, this.#restsAtSentences(this.#shown));
     if (awaitsChoice(script, pick)) return { type: 'blocked' };
@@ -412,16 +416,21 @@ export class FigureSource implements BeatSource {
     const shown = this.#shown!;
     // Playing the beat's own run chooses it.
     if (awaitsChoice(this.#beat.script, this.#pick)) this.#pick = shown.pick = { option: this.#beat.script.variant };
-    const { run, take, pick, reason } = shown;
+    const { run, take } = shown;
     shown.sentencesSeen = Math.max(shown.sentencesSeen, run.currentStop + 1);
     if (!run.isAtEnd) return event;
     if (!take.verdict) return this.#beat.script.switch ? event : { type: 'blocked' };
     if (shown.isJudged) return event;
     shown.isJudged = true;
-    const added = { pick, value: take.value, verdict: take.verdict, isTrail: reason === 'drag' };
+    if (!shown.triesBefore) this.#count(shown);
+    return event;
+  }
+
+  #count(shown: ShownTake): void {
+    const { take, pick, reason } = shown;
+    const added = { pick, value: take.value, verdict: take.verdict!, isTrail: reason === 'drag' };
     this.#tries = withTry(this.#beat.script, this.#tries, added);
     if (reason !== 'drag' && isTouched(pick)) void this.#compare(shown);
-    return event;
   }
 }
 

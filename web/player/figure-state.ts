@@ -19,6 +19,8 @@ export interface ShownTake {
   reason: TakeReason;
   /** It is played after a drag, and an earlier run had the same sentences. */
   isRetold: boolean;
+  /** After a drag, the reader sees only these tries until the run has played, since the later ones give its ending away. */
+  triesBefore?: readonly ReaderTry[];
   /** They stay after a rewind. */
   sentencesSeen: number;
   /** Its proof frame has been reached. */

@@ -20,8 +20,8 @@
     isDiff?: boolean;
     /** Reports that some changed lines have no room. */
     isCut?: boolean;
-    /** The whole listing. */
-    children: Snippet;
+    /** The whole listing. It gets the number of rows that there is room for. */
+    children: Snippet<[roomRows: number]>;
   }
   let { programsAt, listing, roomPx, isListed = true, isDiff = false, isCut = $bindable(), children }: Props = $props();
   /** A listing of this many rows is shown whole, even at the drawing's cost. */
@@ -66,7 +66,7 @@
       <div class="excerpt" role="group" aria-label="Code">
         {#each excerpt.groups as rows, at (at)}<Listing {rows} seats={1} />{/each}
       </div>
-    {:else if fits || isOpen}<div bind:this={whole}>{@render children()}</div>{/if}
+    {:else if fits || isOpen}<div bind:this={whole}>{@render children(isWide && !isOpen ? lines : Infinity)}</div>{/if}
   </div>
   {#if !fits || isOpen}
     <button type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>

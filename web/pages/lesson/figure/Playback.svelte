@@ -8,10 +8,10 @@
     player: BeatPlayer;
     /** The run is scrubbed elsewhere. */
     hasTimeline?: boolean;
-    showsMachine?: boolean;
-    onmachine?: () => void;
+    showsMachine: boolean;
+    onmachine: () => void;
   }
-  const { player, hasTimeline = false, showsMachine = false, onmachine }: Props = $props();
+  const { player, hasTimeline = false, showsMachine, onmachine }: Props = $props();
   const { isPlaying } = $derived(player);
   const lacksMachine = $derived(player.frame !== undefined && !player.frame.stage.machines?.length && !showsMachine);
   const isAtEnd = $derived(player.state === 'ended' || player.frame?.progress === 1);
@@ -54,11 +54,9 @@
     {@render icon('fast')} Faster
   </button>
   {#if !hasTimeline}<Scrubber {player} />{/if}
-  {#if onmachine}
-    <button type="button" class="machine" class:gone={lacksMachine} aria-pressed={showsMachine} onclick={onmachine}>
-      {@render icon('machine')} State machine
-    </button>
-  {/if}
+  <button type="button" class="machine" class:gone={lacksMachine} aria-pressed={showsMachine} onclick={onmachine}>
+    {@render icon('machine')} State machine
+  </button>
 </div>
 
 <style>
