@@ -28,7 +28,7 @@
   const shortRows = 6;
   const isWide = $derived(roomBeside.current);
   const rowPx = $derived(isWide ? 20 : 17);
-  const paddingPx = 8;
+  const paddingPx = 10;
   const toggleRows = 2;
   /** A phone gives a fix all the rows that it has room for, and the running line only a few. */
   const lines = $derived.by(() => {
@@ -90,7 +90,7 @@
     border: 0;
   }
   .excerpt {
-    padding-block: 3px;
+    padding-block: 2px;
   }
   /* Lines have been left out here. */
   .excerpt > :global(* + *) {
