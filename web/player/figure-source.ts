@@ -94,7 +94,8 @@ export class FigureSource implements BeatSource {
   setActive(isActive: boolean): void {
     this.#isActive = isActive;
     const shown = this.#shown;
-    if (isActive && this.#hasActed && (shown?.isJudged || shown?.triesBefore) && shown.pick === this.#pick) void this.#compare(shown);
+    if (isActive && this.#hasActed && (shown?.isJudged || shown?.triesBefore) && shown.pick === this.#pick)
+      void this.#compare(shown);
   }
 
   frame(isStill: boolean): RunFrame | undefined {
