@@ -6,7 +6,8 @@ test.each([
   ['await fetch(', "'/a, b (c)', {", 'signal:', 'AbortSignal.timeout(2000) });'],
   ['log(', 'f"{name}: done, really",', 'b"x")', '# so far, so good'],
   ['  // Waits (for ever), and then: more'],
-  ['if (', 'error.code !== expected &&', 'tries < 3) {'],
+  ['export function', 'checkOut(order) {'],
+  ['if (error.code !== expected &&', 'tries < 3) {'],
   ['items.map((item) => {'],
 ])('a line may wrap after “%s”', (...phrases) => {
   const text = phrases.join(' ').replaceAll('( ', '(');

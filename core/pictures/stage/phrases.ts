@@ -8,14 +8,18 @@ export interface Phrase {
   marker?: string;
 }
 
-/** The rows of a wrapped line hang by this many columns. That is two levels, so that they don't look like a block. */
-export const hangColumns = 4;
+/** @returns the columns by which a wrapped line's rows hang. They mustn't look like its block, which Python indents by four. */
+export function hangOf(text: string): number {
+  return /:\s*$/.test(text) ? 6 : 4;
+}
 
 export const stringPattern = /(?<quote>['"`])(?:\\.|(?!\k<quote>).)*\k<quote>/.source;
 export const commentPattern = /(?<=^| )(?<marker>#|\/\/|--) .*/.source;
 /** Short arguments stay with their call, and an opening bracket stays with the one before it. */
 const joinedPattern = /\([^()]{0,16}\)|\[[^[\]]{0,16}\]/.source;
-const breakPattern = /(?<end>[([](?![([{]|$)|(?:[,;:{]| (?:[-+:]?=|=>|&&|\|\||\?\?|and|or))(?= +[^ {]))/.source;
+const breakPattern =
+  /(?<end>(?<!(?:if|for|while) )[([](?![([{]|$)|(?:[,;:{]| (?:[-+:]?=|=>|&&|\|\||\?\?|and|or|function))(?= +[^ {]))/
+    .source;
 const part = new RegExp([commentPattern, stringPattern, joinedPattern, breakPattern].join('|'), 'g');
 
 /** A phrase ends after an opening bracket, a comma or an operator, and before a comment. The first one includes the indent. */

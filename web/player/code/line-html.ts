@@ -1,5 +1,5 @@
 /** One line of code as HTML, for a component and for a page that is built ahead. Its styles are in `code-text.css`. */
-import { commentPattern, hangColumns, phrasesOf, stringPattern } from '../../../core/pictures/stage/phrases.ts';
+import { commentPattern, hangOf, phrasesOf, stringPattern } from '../../../core/pictures/stage/phrases.ts';
 import type { CodeLine } from '../../../core/pictures/stage/stage.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 
@@ -41,7 +41,7 @@ export function lineHtml(line: CodeLine): LineHtml {
   return {
     html: `<code>${parts.join('')}${text.slice(phrases.at(-1)?.to)}</code>`,
     indent: Math.max(0, text.search(/\S/)),
-    hang: marker ? marker.length + 1 : hangColumns,
+    hang: marker ? marker.length + 1 : hangOf(text),
     marker,
   };
 }

@@ -1,6 +1,6 @@
 /** A picture can't scroll, so it wraps a long line, and shows a part of a tall listing. */
 import { sum } from '../../../../collections/sum.ts';
-import { hangColumns, phrasesOf } from '../../phrases.ts';
+import { hangOf, phrasesOf } from '../../phrases.ts';
 import type { CodeLine } from '../../stage.ts';
 
 /** @param isCode otherwise the line is in words, and breaks at any space. @returns its rows. */
@@ -26,7 +26,7 @@ export function wrapped(line: CodeLine, columns: number, isCode = true): CodeLin
     from = to + text.slice(to).search(/\S|$/);
     const comment = phrases.find((phrase) => phrase.marker && phrase.from < from);
     const isHanging = !comment || comment.from > indent;
-    lead = ' '.repeat(indent + (isHanging ? hangColumns : 0)) + (comment ? `${comment.marker} ` : '');
+    lead = ' '.repeat(indent + (isHanging ? hangOf(text) : 0)) + (comment ? `${comment.marker} ` : '');
   }
   return rows;
 }
