@@ -4,6 +4,7 @@ import { askerLane, calls, tries } from '../../core/pictures/timeline/lanes/call
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Backoff } from '../../core/machines/retry/backoff.ts';
 import { behindRetries, type Retries } from '../../core/simulator/cast/retries.ts';
+import { amendLane } from '../kit/amend-lane.ts';
 import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';
@@ -116,6 +117,12 @@ export default lesson({
     slowness,
     load(serviceMs),
     calls('questions', 'The questions', 'users/client'),
+  ],
+  storyLanes: [
+    tries('library', 'The library', 'ana/asker'),
+    slowness,
+    // On a phone, a label on the capacity's line would hide the overload.
+    amendLane(load(serviceMs), ({ limit }) => ({ limit: { ...limit!, label: '' } })),
   ],
   remedies: {
     spread: {
