@@ -2,6 +2,7 @@ import { database, isHigher } from './app.js';
 
 let last = { time: 0, count: 0 };
 
+/** @param {{ time: number, count: number }} stamp */
 function after({ time, count }) {
   const now = Date.now();
   return now > time

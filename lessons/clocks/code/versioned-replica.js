@@ -8,6 +8,7 @@ export async function save(address, versionRead) {
 }
 
 // Only East runs this.
+/** @param {number} version */
 export function onWrite(address, version) {
   if (version !== db.row.version) {
     // @at versioned-replica:open @name refuse

@@ -1,5 +1,6 @@
 import { db } from './app.js';
 
+/** @param {number} version */
 export function putIf(address, version) {
   if (version !== db.row.version) {
     return false;
