@@ -6,6 +6,11 @@ import { planStage } from '../../core/pictures/stage/paint/plan.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { stageFor } from '../kit/stage.ts';
+import { stepsInto, stepsWith } from '../../core/analysis/facts/steps.ts';
+import { quorumOf } from '../../core/machines/quorum/quorum-of.ts';
+import { asker } from '../../core/simulator/cast/calls.ts';
+import { edition } from '../kit/lesson.ts';
+import { servers } from '../kit/quorum/checks.ts';
 import lesson from './lesson.ts';
 
 test.each([
@@ -65,4 +70,18 @@ test('a server that gets a resend shows that it already has that version', () =>
   const [, first, second] = describeStage(stage, stage.steps.at(-1)!);
   expect(first).toMatch(/\$20.*version 1/);
   expect(second).toMatch(/\$20.*already v1/);
+});
+
+test('two payers who both raise the balance from $0 to $20 both hear “saved”, so one payment vanishes', () => {
+  const nodes = Object.fromEntries(servers.map((server) => [server, { reaction: 'answers' } as const]));
+  const payer = (name: string) => ({
+    ...asker(name, `${name}/quorum`, { patienceMs: 60_000, payload: '20' }),
+    ...quorumOf('register', { coordinators: [name], callers: [`${name}/asker`], nodes, quorum: 2 }),
+  });
+  const cast = () => ({ ...payer('ana'), ...payer('cleo') });
+  const twoPayers = edition({ knobs: {}, cast, starts: { ana: 200, cleo: 200 }, endMs: 8000, lanes: [], claims: {} });
+  const trace = runOf({ ...lesson, ...twoPayers }, 'as-written');
+  expect(stepsInto(trace, 'asker', 'answered')).toHaveLength(2);
+  const balances = servers.map((server) => stepsWith(trace, 'has', server).at(-1)?.effects[0]?.['value']);
+  expect(balances).toEqual(['20', '20', '20']);
 });

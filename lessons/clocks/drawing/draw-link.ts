@@ -40,6 +40,8 @@ export function drawLink(scene: Scene, replicas: StageReplicas): void {
   const { look, texts } = isDown
     ? { look: 'strong doubtful', texts: ['link down', 'down'] }
     : labelOf(replicas, now.atMs);
+  // A phone has room only for news about the link.
+  if (plan.isTight && look === '') return;
   const size = plan.isTight ? 13 : 15;
   writeFitting(scene, texts, [middle, baseline(between, size), 'middle'], { look, size, width: right - left - 4 });
 }

@@ -35,7 +35,10 @@ export function drawReplica(scene: Scene, replicas: StageReplicas, site: Site): 
     else pen.rect('wire dotted', box, 6);
   }
   const comparison = comparisonAt(site, now.atMs);
-  if (!comparison || footHeight === 0) return;
+  // Where both replicas find the same, a phone says so once.
+  const first = comparisonAt(replicas.sites[0], now.atMs);
+  const isRepeat = plan.isTight && site !== replicas.sites[0] && first?.texts[0] === comparison?.texts[0];
+  if (!comparison || footHeight === 0 || isRepeat) return;
   const size = plan.isTight ? 13 : clamp(Math.floor(footHeight * 0.8), 13, 17);
   const y = baseline(room.y + room.height - footHeight / 2 + 2, size);
   writeFitting(scene, comparison.texts, [centreOf(room)[0], y, 'middle'], {
@@ -55,7 +58,8 @@ function drawHead(scene: Scene, replicas: StageReplicas, site: Site, room: Box):
   drawFace(scene, [room.x + radius, y], radius, site.offsetMs, usesClock);
   const size = isLarge ? 17 : 13;
   const role = roleOf(replicas, site, scene.now.atMs);
-  const lines = room.height >= 28 ? [y - size * 0.6, y + size * 0.62] : [y];
+  const hasRole = room.height >= 28 && !(scene.plan.isTight && replicas.order === 'wall');
+  const lines = hasRole ? [y - size * 0.6, y + size * 0.62] : [y];
   const nameWidth = writeFitting(scene, [site.name], [x, baseline(lines[0]!, size)], {
     look: 'strong ink',
     size,
@@ -65,7 +69,8 @@ function drawHead(scene: Scene, replicas: StageReplicas, site: Site, room: Box):
   const small = isLarge ? 15 : 13;
   const free = width - nameWidth - 4;
   const rest = { look, size: fitsIn(clockError(site), free, size, look !== '') ? size : small, width: free };
-  writeFitting(scene, [clockError(site)], [x + width, baseline(lines[0]!, size), 'end'], rest);
+  if (site.offsetMs !== 0 || !scene.plan.isTight)
+    writeFitting(scene, [clockError(site)], [x + width, baseline(lines[0]!, size), 'end'], rest);
   if (lines[1])
     writeFitting(scene, role.texts, [x, baseline(lines[1], small)], { look: role.look, size: small, width });
 }
@@ -107,7 +112,7 @@ function drawSlip(scene: Scene, { order }: StageReplicas, site: Site, slip: Slip
   if (isGone) pen.rect(slip.isLatest ? 'dashed harm' : 'dashed', box, 6);
   else pen.rect(hasRival && tone !== 'harm' ? `ground ${tone ?? 'holds'}` : 'lit', box, 6);
   const hasNotes = !plan.isTight && box.height >= 35;
-  const size = plan.isTight ? 13 : box.height >= 42 ? 18 : 16;
+  const size = plan.isTight ? (box.height >= 30 ? 15 : 13) : box.height >= 42 ? 18 : 16;
   const { x, width } = inset(box, plan.isTight ? 4 : 9);
   const [, middle] = centreOf(box);
   const y = baseline(middle - (hasNotes ? 7 : 0), size);

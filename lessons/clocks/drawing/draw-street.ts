@@ -5,16 +5,16 @@ import { drawTag, frameOf, type Scene } from '../../../core/pictures/stage/paint
 import { parcelFate, type StageReplicas } from './data.ts';
 
 /** Where things stand, as shares of the street's length. */
-const places = { van: 0.27, houses: [0.53, 0.87] };
+const places = { van: 0.27, houses: [0.54, 0.88] };
 
-/** The warehouse, its van, and the two houses. A label stands under each. */
+/** The warehouse, its van, and the two houses. */
 export function drawStreet(scene: Scene, { parcel, sites }: StageReplicas): void {
   const { pen, plan, now } = scene;
   const frame = frameOf(scene, parcel.id);
   const size = plan.isTight || frame.height < 56 ? 13 : 14;
   const groundY = frame.y + frame.height - size - 4;
   // On a narrow street, a larger van would seem to stand at both houses.
-  const height = Math.min(groundY - frame.y, frame.width * 0.115);
+  const height = Math.min(groundY - frame.y, frame.width * 0.145);
   const labelY = groundY + size / 2 + 4;
   const xAt = (share: number): number => frame.x + share * frame.width;
   const fate = parcelFate(parcel, now.atMs);
@@ -23,12 +23,12 @@ export function drawStreet(scene: Scene, { parcel, sites }: StageReplicas): void
   const middle = depot.x + depot.width / 2;
   pen.line(fate === 'packing' ? 'wire' : 'line calls', [middle, source.y + source.height], [middle, depot.y]);
   drawDepot(scene, depot);
-  pen.text('', [plan.isTight ? frame.x : middle, labelY], 'Warehouse', size, plan.isTight ? 'start' : 'middle');
+  if (!plan.isTight) pen.text('', [middle, labelY], 'Warehouse', size);
   for (const [index, address] of parcel.houses.entries()) {
     const x = xAt(places.houses[index]!);
     const tone = fate === ['right', 'wrong'][index] ? ['holds', 'harm'][index]! : undefined;
     drawHouse(scene, [x, groundY], height, address.split(' ')[0]!, tone);
-    const label = tone ? ['Right house', 'Wrong house'][index]! : ['Customer', 'Stranger'][index]!;
+    const label = tone ? ['Right house', 'Wrong house'][index]! : ['Customer', plan.isTight ? '' : 'Stranger'][index]!;
     pen.text(tone ? `strong ${tone}` : '', [x, labelY], label, size);
   }
   pen.line('wire', [frame.x, groundY], [frame.x + frame.width, groundY]);
@@ -37,7 +37,7 @@ export function drawStreet(scene: Scene, { parcel, sites }: StageReplicas): void
     fate === 'packing' || fate === 'held'
       ? 0
       : ease((now.atMs - parcel.leavesMs) / (parcel.arrivesMs - parcel.leavesMs));
-  const stopX = xAt(places.houses[parcel.house]!) - height * 0.55 - vanHeight * 0.85;
+  const stopX = xAt(places.houses[parcel.house]!) - halfWidthOf(height) - 3 - vanHeight * 0.85;
   const vanX = xAt(places.van) + share * (stopX - xAt(places.van));
   const tones = { packing: 'done', held: 'waits', driving: 'calls', right: 'holds', wrong: 'harm' };
   drawVan(scene, [vanX, groundY], vanHeight, tones[fate]);
@@ -49,8 +49,11 @@ function drawDepot({ pen }: Scene, { x, y, width, height }: Box): void {
   pen.rect('trough', { x: x + width * 0.25, y: y + height * 0.35, width: width * 0.5, height: height * 0.65 });
 }
 
+/** A low house still needs room for its number. */
+const halfWidthOf = (height: number): number => Math.max(12, height * 0.5);
+
 function drawHouse({ pen }: Scene, [x, y]: Point, height: number, number: string, tone: string | undefined): void {
-  const half = Math.max(12, height * 0.5);
+  const half = halfWidthOf(height);
   const eaves = y - height * 0.62;
   const corners: Point[] = [
     [x - half, y],

@@ -35,7 +35,7 @@ function framesOf({ sites, parcel }: StageReplicas, room: Box): Map<string, Box>
   const width = room.width * (room.width < phoneWidth ? 0.42 : 0.37);
   const gap = clamp((room.height - 150) * 0.07, 3, 16);
   const clerkHeight = clamp(room.height * 0.12, 20, 44);
-  const streetHeight = clamp(room.height * 0.21, 36, 92);
+  const streetHeight = clamp(room.height * 0.25, 46, 120);
   const top = room.y + clerkHeight + gap;
   const streetTop = room.y + room.height - streetHeight;
   const frames = new Map([[parcel.id, { ...room, y: streetTop, height: streetHeight }]]);

@@ -42,7 +42,7 @@ export function changesBetween(
     return diff.length > 0 ? [{ name: 'Settings', lines: diff }] : [];
   }
   const alike = groupBy(changed, ({ lines }) =>
-    JSON.stringify(lines.filter(({ sign }) => sign).map(({ text }) => text)),
+    JSON.stringify(lines.filter(({ sign }) => sign).map(({ text }) => text.trim())),
   );
   return [...alike.values()].map((group) => ({ ...group[0]!, name: group.map(({ name }) => name).join(', ') }));
 }

@@ -170,7 +170,7 @@ function withOwnWords(box: StageBox, run: Run): StageBox {
 }
 
 /** How long a message takes on screen. */
-const screenMs = { order: 380, wakeUp: 1100 };
+const screenMs = { order: 380, wakeUp: 1100, lateOrder: 1100 };
 /** An order that takes longer was held up by a cut, and the clock doesn't wait for it. */
 const longestOrderMs = 500;
 
@@ -181,9 +181,12 @@ function clockOf({ orders, wakeUps }: ElectionBoard, speed: number): ScreenClock
   const separate = joinIntervals(
     intervals.filter(({ fromMs, toMs }) => fromMs < toMs).sort((a, b) => a.fromMs - b.fromMs),
   );
+  const late = orders.find(({ fate }) => fate !== 'taken');
   const stretches = separate.map(({ fromMs, toMs }) => {
     const hasWakeUp = wakeUps.some((trip) => fromMs <= trip.sentMs && trip.sentMs < toMs);
-    return { fromMs, toMs, extraMs: hasWakeUp ? screenMs.wakeUp + screenMs.order : screenMs.order };
+    const isFirstLate = late !== undefined && fromMs <= late.sentMs && late.sentMs < toMs;
+    const orderMs = isFirstLate ? screenMs.lateOrder : screenMs.order;
+    return { fromMs, toMs, extraMs: hasWakeUp ? screenMs.wakeUp + orderMs : orderMs };
   });
   return { speed, stretches };
 }

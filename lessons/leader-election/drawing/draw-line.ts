@@ -63,11 +63,11 @@ function standingOf(line: readonly Place[], place: Place, atMs: number): Standin
   return place === firstIn(line, atMs) ? 'first' : 'waiting';
 }
 
-/** Its name, what it means, and what is left of the session that keeps it. A low ticket drops the meaning. */
+/** Its name, what it means, and what is left of the session that keeps it. A low ticket, or one on a phone, drops the meaning. */
 function drawTicket(scene: Scene, { line }: ElectionBoard, place: Place, box: Box): void {
   const { pen, plan, now } = scene;
   const standing = standingOf(line, place, now.atMs);
-  const isTall = box.height >= (plan.isTight ? 52 : 66);
+  const isTall = !plan.isTight && box.height >= 66;
   const inner = inset(box, plan.isTight ? 4 : 9, plan.isTight ? 2 : 5);
   const [title, ...rest] = stack(inner, isTall ? [1.15, 1, 1] : [1.15, 1], 0) as [Box, ...Box[]];
   pen.rect(looks[standing].plate, box, 7);
@@ -75,7 +75,7 @@ function drawTicket(scene: Scene, { line }: ElectionBoard, place: Place, box: Bo
   drawTitle(scene, place, standing, title, `znode ${place.number}`);
   if (standing === 'gone')
     return writeIn(scene, { ...rest[0]!, height: inner.height - title.height }, ...fateOf(scene, place));
-  const meaning = standing === 'first' ? ['first in line: leads', 'first in line', 'first'] : ['waits'];
+  const meaning = standing === 'first' ? ['first in line: leads', 'first in line'] : ['waits'];
   if (isTall) writeIn(scene, rest[0]!, meaning, `strong ${looks[standing].tone}`);
   drawSession(scene, place, rest.at(-1)!);
 }
@@ -109,9 +109,9 @@ function drawSession(scene: Scene, place: Place, row: Box): void {
   const leftMs = Math.max(0, expiresMs - now.atMs);
   const tone = valueAt(session.isLow, now) ? 'waits' : 'done';
   const y = row.y + row.height / 2;
-  const left = `${Math.ceil(leftMs / 1000)} s`;
-  const labelWidth = plan.isTight ? 27 : 78;
-  pen.text(tone === 'waits' ? 'strong waits' : '', [row.x, y], plan.isTight ? left : `session ${left}`, 13, 'start');
+  const labelWidth = plan.isTight ? 0 : 78;
+  const left = `session ${Math.ceil(leftMs / 1000)} s`;
+  if (!plan.isTight) pen.text(tone === 'waits' ? 'strong waits' : '', [row.x, y], left, 13, 'start');
   const bar = { x: row.x + labelWidth, y: y - 3.5, width: row.width - labelWidth, height: 7 };
   drawMeter(scene, tone, bar, leftMs / (expiresMs - heardMs!));
 }
@@ -123,7 +123,7 @@ function drawWatch(scene: Scene, own: Box, watched: Box): void {
   const to: Point = [x, isAbove ? watched.y + watched.height + 1 : watched.y - 1];
   scene.pen.line('pointer', from, to);
   arrowhead(scene, 'solid done', from, to, 7);
-  scene.pen.text('', [x + 9, (from[1] + to[1]) / 2], 'watches', 13, 'start');
+  if (!scene.plan.isTight) scene.pen.text('', [x + 9, (from[1] + to[1]) / 2], 'watches', 13, 'start');
 }
 
 /** Each side's copy of the line is beside the candidate who is connected to it. */

@@ -98,7 +98,10 @@ function drawArrow(scene: Scene, link: Link): void {
   const isRefused = order.fate === 'refused';
   const tip: Point = [to[0] - (isRefused ? 5 : 0), to[1]];
   const reach = plan.isTight ? 12 : 19;
-  drawCourse(scene, `line ${plan.isTight ? '' : 'thick '}${tone}`, link, [tip[0] - 4, tip[1]]);
+  drawCourse(scene, `line ${plan.isTight && order.fate === 'taken' ? '' : 'thick '}${tone}`, link, [
+    tip[0] - 4,
+    tip[1],
+  ]);
   arrowhead(scene, `fill ${tone}`, bend, tip, plan.isTight ? 7 : 11);
   if (isRefused) pen.rect('fill holds', { x: tip[0], y: tip[1] - reach, width: 7, height: 2 * reach }, 2);
 }
@@ -110,6 +113,9 @@ function labelOf({ plan, now }: Scene, order: PriceOrder): string {
   if (plan.isTight) return price ?? `token ${token}`;
   return price ? `${price}, token ${token}` : `announces token ${token}`;
 }
+
+/** The old leader's order decides the run, so its label is the largest that fits its wire. */
+const lateSizes = [26, 22, 19, 16];
 
 /** An order's label travels along the wire, and stays in front of the arrowhead. */
 function drawLabels(scene: Scene, link: Link): void {
@@ -126,13 +132,19 @@ function drawLabels(scene: Scene, link: Link): void {
       size,
     );
   if (!order) return;
+  const isLate = order.fate !== 'taken';
+  // On a phone, the receiver itself is enough to show an ordinary order that has arrived.
+  if (plan.isTight && !isLate && hasHappened(order, now)) return;
   const text = labelOf(scene, order);
-  const width = tagWidth(text, size);
+  const ownSize = isLate ? lateSizes.find((own) => tagWidth(text, own) <= to[0] - from[0] - clearance) : undefined;
+  const width = tagWidth(text, ownSize ?? size);
   const startX = from[0] + width / 2;
   const restX = Math.max(startX, to[0] - clearance - width / 2);
-  const x = startX + (restX - startX) * (progressOf(order, now.atMs) ?? 1);
-  const [, y] = pointOn(link, x + (width / 2) * (progressOf(order, now.atMs) ?? 1));
-  drawTag(scene, text, toneOf(order, scene), [x, y, 'middle'], size);
+  const part = progressOf(order, now.atMs) ?? 1;
+  const x = startX + (restX - startX) * part;
+  const [, y] = pointOn(link, x + (width / 2) * part);
+  const bounce = order.fate === 'refused' ? 1 - Math.abs(1 - 2 * scene.pen.tween(now.atMs - order.atMs, 600)) : 0;
+  drawTag(scene, text, toneOf(order, scene), [x - 18 * bounce, y, 'middle'], ownSize ?? size);
 }
 
 /** @returns the time since any price was set; undefined until a price is overdue. */

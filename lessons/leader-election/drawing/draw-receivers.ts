@@ -94,5 +94,6 @@ function drawToken(scene: Scene, given: readonly PriceOrder[], receiver: string,
     drawTag(scene, `forgot ${isTight ? '' : 'token '}${known}`, 'waits', at, size);
   else if (refused) drawTag(scene, `${refused.token} < ${highest}${isTight ? '' : ': refused'}`, 'holds', at, size);
   else if (isBehind) drawTag(scene, `${isTight ? '' : 'still on '}token ${highest}`, 'waits', at, size);
-  else scene.pen.text('strong ink', centreOf(row), `${isTight ? '' : 'has seen '}token ${highest}`, size);
+  else
+    scene.pen.text(isTight ? '' : 'strong ink', centreOf(row), `${isTight ? '' : 'has seen '}token ${highest}`, size);
 }

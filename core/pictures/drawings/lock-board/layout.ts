@@ -1,9 +1,9 @@
 import type { Box } from '../../shapes/shape.ts';
-import { columnIn } from '../../stage/paint/divide.ts';
+import { columnIn, stack } from '../../stage/paint/divide.ts';
 import { phoneWidth } from '../../stage/paint/phone.ts';
 import type { LeaseRounds, LeaseTerms, LockBoard, LockRows } from './data.ts';
 
-const tallestRow = 100;
+const tallestRow = 130;
 /** Where each column begins and ends, as shares of the width. */
 const rowColumns = {
   wide: { server: [0, 0.27], holder: [0.425, 0.6], successor: [0.61, 0.77], store: [0.78, 1] },
@@ -11,7 +11,20 @@ const rowColumns = {
 } as const;
 
 export function lockBoardFrames(board: LockBoard, room: Box): Map<string, Box> {
-  return board.is === 'rows' ? rowFrames(board, room) : termFrames(board, room);
+  if (board.is === 'rows') return rowFrames(board, room);
+  return board.is === 'terms' && room.width < phoneWidth ? stripFrames(board, room) : termFrames(board, room);
+}
+
+/** The names stand left of the bars, and the store lies across the bottom. */
+function stripFrames({ server, holder, successor, store }: LeaseTerms, room: Box): Map<string, Box> {
+  const [first, second, third, last] = stack(room, [30, 38, 15, 17], 0) as [Box, Box, Box, Box];
+  const width = 46;
+  return new Map([
+    [server, { ...first, width }],
+    [holder, { ...second, width }],
+    [successor, { ...third, width }],
+    [store, last],
+  ]);
 }
 
 /** The workers and the stores are columns, which cross the rows of the locks. */

@@ -7,7 +7,7 @@ import type { PartOf, PollResult, StageVote } from '../../stage.ts';
 import { type Instant, type Track, valueAt } from '../../track.ts';
 import type { PartKind } from './kind.ts';
 
-const resultSizes = { word: { roomy: 22, tight: 14 }, amount: { roomy: 44, tight: 24 } };
+const resultSizes = { word: { roomy: 30, tight: 19 }, amount: { roomy: 44, tight: 28 } };
 
 export const votesPart: PartKind<PartOf<'votes'>> = {
   draw: drawVotes,
@@ -43,7 +43,7 @@ function drawPoll(scene: Scene, { owner, votes, result = [] }: PartOf<'votes'>):
     const [, y] = centreOf(frameOf(scene, vote.node));
     drawBallot(scene, vote, [isLeft ? card.x + card.width - depth : card.x + depth, y], radius);
     drawWireMarks(scene, owner, vote, radius);
-    if (isLate(vote, result, scene.now)) drawLateMark(scene, owner, vote, radius);
+    if (!scene.plan.isTight && isLate(vote, result, scene.now)) drawLateMark(scene, owner, vote, radius);
   }
   const shown = valueAt(result, scene.now);
   if (!shown) return;
@@ -55,6 +55,8 @@ function drawPoll(scene: Scene, { owner, votes, result = [] }: PartOf<'votes'>):
   const look = `strong ${shown.tone === 'done' ? 'ink' : shown.tone}`;
   scene.pen.text('', [x, y - size / 2 - 10], shown.verb, scene.plan.isTight ? 13 : 17);
   writeFitting(scene, [shown.text], [x, baseline(y, size), 'middle'], { look, size, width });
+  // On a phone, the circles are enough to show how many OKs there were.
+  if (scene.plan.isTight && shown.tone !== 'holds') return;
   const lettering = { look: '', size: scene.plan.sizes.text, width };
   writeFitting(scene, [shown.basis], [x, y + size / 2 + 19, 'middle'], lettering);
 }
@@ -67,13 +69,7 @@ function isLate({ answer }: StageVote, result: Track<PollResult>, now: Instant):
 
 function drawLateMark(scene: Scene, owner: string, { node }: StageVote, clear: number): void {
   const [, [x, y]] = routeOf(scene, node, owner);
-  const { isTight } = scene.plan;
-  scene.pen.text(
-    'strong holds',
-    [x + clear / 4, y + (isTight ? 9 : 14)],
-    isTight ? 'later' : 'OK, later',
-    isTight ? 13 : 15,
-  );
+  scene.pen.text('strong holds', [x + clear / 4, y + 14], 'OK, later', 15);
 }
 
 function drawBallot({ pen, now }: Scene, vote: StageVote, at: Point, radius: number): void {
