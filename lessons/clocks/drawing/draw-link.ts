@@ -61,8 +61,8 @@ export function drawMessages(scene: Scene, replicas: StageReplicas): void {
     if (atMs < sentMs || atMs >= arrivesMs) continue;
     const text = fitting(texts, (right - left) * 0.8 - 12, 13);
     const share = atMs <= leavesMs ? 0 : clamp((atMs - leavesMs) / (arrivesMs - leavesMs), 0, 1);
-    // It starts and ends partly over a replica, to have some way to go.
-    const margin = tagWidth(text) / 2 - 8;
+    // It starts and ends partly over a replica, to have some way to go, but clear of the replica's words.
+    const margin = tagWidth(text) / 2 - (scene.plan.isTight ? 3 : 8);
     const x = left + margin + (right - left - 2 * margin) * (from === 0 ? share : 1 - share);
     const isHeld = atMs < leavesMs && leavesMs - sentMs > 100;
     drawTag(scene, text, isRefusal || isHeld ? 'waits' : 'calls', [x, lanes[from]!, 'middle']);

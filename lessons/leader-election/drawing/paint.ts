@@ -29,7 +29,7 @@ export default function paintElection(stage: Stage, election: ElectionBoard): St
 /** Where each column begins and ends, as shares of the width. The wires to the receivers are long, since their labels stay. */
 const columns = {
   wide: { elector: [0, 0.235], candidate: [0.315, 0.505], receiver: [0.775, 1] },
-  narrow: { elector: [0, 0.25], candidate: [0.325, 0.555], receiver: [0.775, 1] },
+  narrow: { elector: [0, 0.245], candidate: [0.33, 0.555], receiver: [0.775, 1] },
 } as const;
 
 function framesOf({ elector, candidates, receivers }: ElectionBoard, room: Box): Map<string, Box> {

@@ -20,7 +20,7 @@ export function drawLeaseStrips(scene: Scene, board: LeaseTerms, rows: readonly 
     const term = board.counted.find(({ who, fromMs, toMs }) => who === id && fromMs <= now.atMs && now.atMs < toMs);
     if (id !== holder || !term) return;
     const isOver = board.granted.some(({ who, toMs }) => who === id && toMs <= now.atMs);
-    const left = seconds(timeLeftMs({ endsMs: term.dueMs }, now) ?? 0);
+    const left = seconds(timeLeftMs({ endsMs: term.dueMs, termMs: board.termMs }, now) ?? 0);
     pen.text(`strong ${isOver ? 'waits' : 'holds'}`, [x, y + 17], left, 14, 'start');
   });
   drawBoxes([{ id: store }], () => drawReport(scene, board));

@@ -6,6 +6,10 @@ import { storyStage } from '../../../../lessons/kit/story-stage.ts';
 import lease from '../../../../lessons/lease/lesson.ts';
 import whichLock from '../../../../lessons/which-lock/lesson.ts';
 import { dataOf } from '../../fixtures/drawing-data.ts';
+import { pacingOf } from '../../stage/paint/pacing.ts';
+import { pictureOf } from '../../stage/paint/picture.ts';
+import { planStage } from '../../stage/paint/plan.ts';
+import painter from './paint.ts';
 import type { LockBoard } from './data.ts';
 
 function boardOf(lesson: Lesson, variant: string): LockBoard {
@@ -61,6 +65,19 @@ test.each([
     absences: [{ how: 'frozen' }],
     rows: [{ watches, end: { why } }],
   });
+});
+
+test.each([
+  ['as-written', 11_600, ['0.6 s', '2 s late', 'Ana’s old report erased Bo’s']],
+  ['fenced', 14_000, ['token 1', 'Bo’s report stays: token 1 < 2']],
+])('%s: a phone shows what the late save does to the report, in few labels', (id, atMs, labels) => {
+  const stage = storyStage(lease, runOf(lease, id, 7, { workMs: 2300 }), { speed: 2 });
+  const plan = planStage(stage, { width: 370, height: 400 }, { code: false, painter });
+  const pacing = pacingOf(stage, 2);
+  const { shapes } = pictureOf(stage, plan, pacing.positionAt(pacing.screenMsAt({ atMs })));
+  const texts = shapes.flatMap((shape) => (shape.is === 'text' && shape.text.length > 1 ? [shape.text] : []));
+  expect(texts).toEqual(expect.arrayContaining(labels));
+  expect(texts.length).toBeLessThanOrEqual(13);
 });
 
 test('a stage that goes step by step has no board', () => {
