@@ -155,7 +155,9 @@ export function drawLedgerLine(scene: Scene, ledger: StageLedger, line: LedgerLi
   if (hasHappened(line.until, scene.now)) return;
   const caller = placeOf(scene, ledger, line.caller.box, line.caller);
   const service = placeOf(scene, ledger, line.service.box, line.service);
-  drawMessage(scene, line.request, laneBetween(caller, service, -1));
+  // The stock's entry repeats the label of a request that has arrived.
+  const isEntered = scene.plan.isTight && ledger.layout === 'stock' && hasHappened(line.request.to, scene.now);
+  drawMessage(scene, isEntered ? { ...line.request, labels: [] } : line.request, laneBetween(caller, service, -1));
   if (!line.reply) return;
   // Slanted lines cross, so their replies stay only if something went wrong.
   const isClutter =
