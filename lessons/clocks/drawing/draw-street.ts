@@ -5,7 +5,7 @@ import { drawTag, frameOf, type Scene } from '../../../core/pictures/stage/paint
 import { parcelFate, type StageReplicas } from './data.ts';
 
 /** Where things stand, as shares of the street's length. */
-const places = { van: 0.27, houses: [0.54, 0.88] };
+const places = { van: 0.27, houses: [0.53, 0.87] };
 
 /** The warehouse, its van, and the two houses. */
 export function drawStreet(scene: Scene, { parcel, sites }: StageReplicas): void {
