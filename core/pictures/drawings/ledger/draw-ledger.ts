@@ -80,6 +80,11 @@ function drawStackedCard(scene: Scene, ledger: StageLedger, card: StageBox): voi
   const look = isDead ? 'dashed' : content.tone === 'harm' ? 'ground harm' : 'lit';
   pen.rect(look, inset(frame, 0.75), plan.isTight ? 7 : 10);
   if (isFrozen) hatch(scene, 'frost', inset(frame, 3));
+  // A low card has room for only one line.
+  if (frame.height < 27) {
+    const oneLine = { text: `${name}: ${content.text}`, short: content.text, tone: content.tone };
+    return drawSlipContent(scene, oneLine, inset(frame, 2, 0));
+  }
   const lines = frame.height >= 33 && track.some(([, , { notes }]) => notes) ? 3.1 : 2;
   const line = Math.min(plan.isTight ? 15 : 23, frame.height / lines);
   const padded = inset(frame, plan.isTight ? 4 : 7, (frame.height - line * lines) / 2);

@@ -51,7 +51,7 @@ function drawPoll(scene: Scene, { owner, votes, result = [] }: PartOf<'votes'>):
   const [x, y] = [isLeft ? card.x + 4 + width / 2 : card.x + card.width - 4 - width / 2, centreOf(card)[1]];
   const largest = resultSizes[shown.text.length > 4 ? 'word' : 'amount'][scene.plan.isTight ? 'tight' : 'roomy'];
   // A long word shrinks to fit a narrow card. A bold letter is a little over half as wide as it is high.
-  const size = Math.max(13, Math.min(largest, Math.floor(width / (0.58 * shown.text.length))));
+  const size = Math.max(13, Math.min(largest, Math.floor(width / (0.64 * shown.text.length))));
   const look = `strong ${shown.tone === 'done' ? 'ink' : shown.tone}`;
   scene.pen.text('', [x, y - size / 2 - 10], shown.verb, scene.plan.isTight ? 13 : 17);
   writeFitting(scene, [shown.text], [x, baseline(y, size), 'middle'], { look, size, width });
