@@ -10,7 +10,7 @@ export async function getPrice(id) {
     }
     // @name limit
     if (database.queriesInFlight >= 7) {
-      throw new Error('The database is busy');
+      throw new Error('Too busy', { cause: error });
     }
     // @at cache:quiet cache:timing @name query
     return database.get(id);

@@ -16,7 +16,7 @@ export async function getPrice(id) {
     }
     // @name limit
     if (database.queriesInFlight >= 7) {
-      throw new Error('The database is busy');
+      throw new Error('Too busy', { cause: error });
     }
     // @name query
     price = await database.get(id);
