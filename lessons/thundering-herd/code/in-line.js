@@ -6,6 +6,7 @@ import {
   zk,
 } from './app.js';
 
+/** @type {import('zootrope/client').Lock | null} */
 let lock = null; // held by the first in line
 while (true) {
   // @at taskSeeker:seeking.listing taskSeeker:seeking.checking @name list
