@@ -331,7 +331,9 @@ export class FigureSource implements BeatSource {
   async #takeFor(pick: ReaderPick, reason: TakeReason): Promise<Take> {
     const { kind, script } = this.#beat;
     const isAsking = kind === 'ask' && !isTouched(pick);
-    const take = await this.#options.takes(script, isAsking ? script.shown : pick);
+    // Playing the beat's own run chooses it, so that run needs its sentences from the start.
+    const played = awaitsChoice(script, pick) ? { option: script.variant } : pick;
+    const take = await this.#options.takes(script, isAsking ? script.shown : played);
     this.#history.add(keyOfPick(script, pick), take, reason === 'drag' || isAsking);
     if (reason === 'hold') return { ...take, wait: await this.#whereToEnd(take, pick, pick.timing!) };
     if (!isAsking) return take;
