@@ -26,9 +26,9 @@ async function askModel(question: string) {
 
 await Promise.all(
   Array.from({ length: 4 }, () =>
-    askModel(nextQuestion()).catch(
-      (error: unknown) =>
-        (error as Error).name === 'TimeoutError' && giveUp(),
-    ),
+    askModel(nextQuestion()).catch(async (error: unknown) => {
+      if ((error as Error).name === 'TimeoutError')
+        await giveUp();
+    }),
   ),
 );
