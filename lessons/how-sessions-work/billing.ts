@@ -21,7 +21,7 @@ export const stopsOnIn: Partial<Record<string, StopsOn>> = {
 };
 
 /** The next customer's bill is due this often. */
-export const billGapMs = 1500;
+const billGapMs = 1500;
 
 export type Activity = 'billing' | 'paused' | 'stopped' | 'frozen' | 'dead';
 

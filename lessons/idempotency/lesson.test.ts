@@ -95,5 +95,5 @@ test('after a timeout, the fix returns before the line that saves the result', (
   const { listing, line } = boxesOfKind(storyStage(lesson, trace), 'card')[0]!;
   const furthest = Math.max(...line.map(([, , index]) => index));
   expect(listing.lines[furthest]!.text).toContain('bank.charge');
-  expect(listing.lines.at(-1)!.text).toContain('store.set');
+  expect(listing.lines.findLastIndex(({ text }) => text.includes('store.set'))).toBeGreaterThan(furthest);
 });

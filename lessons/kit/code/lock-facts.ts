@@ -164,7 +164,7 @@ export function countsFromAnswer(program: Program, resource: string): Blame | un
 }
 
 /** @returns the step at which a client that gives up learns that its request to delete its znode may be lost. */
-export function lostCleanup({ trace, actors }: Program, lock: string): Step | undefined {
+function lostCleanup({ trace, actors }: Program, lock: string): Step | undefined {
   if (!['lock', 'kazooLock'].includes(actors[lock]?.machine.id ?? '')) return undefined;
   return stepsOf(trace, lock).find(
     ({ from, event }) => from?.startsWith('cleaning') && event['error'] === 'ConnectionLoss',

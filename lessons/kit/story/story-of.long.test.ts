@@ -103,7 +103,7 @@ describe('remedies', () => {
 
   test('each has a diff of the stage’s code, or else of its settings', () => {
     const { remedies } = beatIn(text) as RemediesBeat;
-    const [settings, code] = remedies.map(({ diff }) => diff.map((line) => line.sign + line.text));
+    const [settings, code] = remedies.map(({ diff }) => diff.map((line) => (line.sign ?? '') + line.text));
     expect(settings).toEqual(['-Session timeout: 10\u00a0s', '+Session timeout: 40\u00a0s']);
     expect(code).toContain('+await report.write(text, lock.token)');
     expect(code!.join()).not.toContain('work()');

@@ -15,5 +15,6 @@
   style:--indent={indent}
   style:--hang={hang}
 >
+  <!-- eslint-disable-next-line svelte/no-at-html-tags -- lineHtml escapes all text -->
   {@html html}
 </svelte:element>

@@ -37,7 +37,7 @@ const [leastRows, mostRows] = [4, 16];
 const [gap, tallestStack, widestListing] = [6, 250, 560];
 
 /** @returns the boxes that run the same code. One line of code may differ, such as that of a waiter who gives up. Boxes that call each other stay apart. */
-export function codeGroups(boxes: readonly StageBox[], wires: readonly StageWire[] = []): CodeOwner[][] {
+function codeGroups(boxes: readonly StageBox[], wires: readonly StageWire[] = []): CodeOwner[][] {
   const groups: CodeOwner[][] = [];
   for (const box of boxes.filter((own): own is CodeOwner => 'listing' in own && Boolean(own.listing?.lines.length))) {
     const { lines, title } = box.listing;
