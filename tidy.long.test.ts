@@ -649,7 +649,7 @@ describe('the layers of core', () => {
 });
 
 describe('the source', () => {
-  const sources = code.filter((file) => !isTest(file) && !file.startsWith('e2e/'));
+  const sources = code.filter((file) => !isTest(file) && !isListing(file) && !file.startsWith('e2e/'));
 
   test('has no import cycle, not even through types', () => {
     const local = imports.filter(({ file, target, isWorker }) => !isTest(file) && target.startsWith('.') && !isWorker);

@@ -7,7 +7,7 @@ import { violations } from './violations.ts';
 test.use({ reducedMotion: 'reduce' });
 
 const phone = { width: 360, height: 660 };
-const topOf = async (element: Locator): Promise<number> => Math.round((await element.boundingBox())!.y);
+const topOf = async (element: Locator): Promise<number> => (await element.boundingBox())!.y;
 
 async function store(page: Page, values: Record<string, string>): Promise<void> {
   await page.goto('course.html');
@@ -42,7 +42,8 @@ test(
     await expect(page).toHaveURL(/#guess/);
     await page.reload();
     await expect(question).toHaveAttribute('data-done', 'true');
-    expect(await topOf(question)).toBe(top);
+    // A page scrolls by whole pixels.
+    expect(Math.abs((await topOf(question)) - top)).toBeLessThanOrEqual(0.5);
     await page.goto('index.html');
     await expect(card(page, 'lease').getByRole('img', { name: /^2 of \d+ seen/ })).toBeAttached();
     await page.goto('lease.html');

@@ -75,18 +75,18 @@ function pagesAt({ status, parts }: CardBox, now: Instant): Record<Page, PageSta
   return { home: 'loaded', reviews: isRefusing ? 'sorry' : isOverdue ? 'waiting' : hasFailed ? 'sorry' : 'loaded' };
 }
 
-function drawPage(scene: Scene, page: Page, state: PageState, frame: Box): void {
+function drawPage(scene: Scene, page: Page, shown: PageState, frame: Box): void {
   const { pen, plan } = scene;
   const bar = 24;
   const body = inset({ ...frame, y: frame.y + bar, height: frame.height - bar }, 10, frame.height > 80 ? 10 : 4);
-  pen.rect(state === 'stuck' ? 'ground harm' : 'paper', inset(frame, 0.75), 8);
+  pen.rect(shown === 'stuck' ? 'ground harm' : 'paper', inset(frame, 0.75), 8);
   pen.line('hair', [frame.x + 1, frame.y + bar], [frame.x + frame.width - 1, frame.y + bar]);
   pen.text('strong ink', [frame.x + 10, frame.y + bar / 2 + 1], pages[page], plan.sizes.text + 1, 'start');
-  if (state === 'loaded') {
+  if (shown === 'loaded') {
     pen.tick('line round medium holds', [frame.x + frame.width - 17, frame.y + bar / 2 + 1], 6);
     (page === 'home' ? drawGoods : drawReviews)(scene, body);
-  } else if (state === 'sorry') pen.text('ink', centreOf(body), 'Sorry, no reviews', 15);
-  else drawSpinner(scene, body, state === 'stuck' ? 'harm' : 'waits', state === 'stuck' ? 'Won’t load' : 'Loading…');
+  } else if (shown === 'sorry') pen.text('ink', centreOf(body), 'Sorry, no reviews', 15);
+  else drawSpinner(scene, body, shown === 'stuck' ? 'harm' : 'waits', shown === 'stuck' ? 'Won’t load' : 'Loading…');
 }
 
 function drawGoods({ pen }: Scene, body: Box): void {

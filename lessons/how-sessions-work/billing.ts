@@ -2,7 +2,7 @@
  * Who bills the customers. No machine does that, since it has no effect on the session: it follows from what Ana has heard,
  * and from when ZooKeeper ends her session.
  */
-import { killed } from '../../core/analysis/facts/faults.ts';
+import { killed, withActiveFaults } from '../../core/analysis/facts/faults.ts';
 import { instantAt, setValue, type Track, valueAt } from '../../core/pictures/stage/track.ts';
 import type { Feed } from '../../core/trace/feed.ts';
 import { latencyMs } from './cast.ts';
@@ -23,7 +23,7 @@ export const stopsOnIn: Partial<Record<string, StopsOn>> = {
 /** The next customer's bill is due this often. */
 const billGapMs = 1500;
 
-export type Activity = 'billing' | 'paused' | 'stopped' | 'frozen' | 'dead';
+export type BillingActivity = 'billing' | 'paused' | 'stopped' | 'frozen' | 'dead';
 
 /** One customer's bill, and who has sent it. */
 export interface CustomerBill {
@@ -35,11 +35,11 @@ export interface CustomerBill {
 export class Billing {
   /** When the standby hears that Ana's session has expired. */
   takeoverMs = Infinity;
-  readonly #code: Track<Activity> = [];
-  readonly #fault: Track<Activity | null> = [];
+  readonly #code: Track<BillingActivity> = [];
+  readonly #fault: Track<BillingActivity | null> = [];
 
   constructor(feed: Feed, stopsOn: StopsOn) {
-    const reactions: Partial<Record<string, Activity>> = {
+    const reactions: Partial<Record<string, BillingActivity>> = {
       connected: 'billing',
       ...(stopsOn !== 'nothing' && { expired: 'stopped' }),
       ...(stopsOn === 'suspended' && { suspended: 'paused' }),
@@ -48,10 +48,11 @@ export class Billing {
       for (const activity of step.effects.flatMap(({ type }) => reactions[type] ?? []))
         setValue(this.#code, step, activity);
     });
+    const faultAfter = withActiveFaults((_, { all }) => all.some(({ fault }) => fault.type === 'pause'));
     feed.records('fault').forEach((record) => {
+      const isFrozen = faultAfter(record);
       if (killed(record)) setValue(this.#fault, record, 'dead');
-      else if (record.fault.type === 'pause')
-        setValue(this.#fault, record, record.change === 'begins' ? 'frozen' : null);
+      else if (record.fault.type === 'pause') setValue(this.#fault, record, isFrozen ? 'frozen' : null);
     });
     feed.records('session').forEach(({ atMs, change }) => {
       if (change === 'expired') this.takeoverMs = Math.min(this.takeoverMs, atMs + latencyMs);
@@ -59,7 +60,7 @@ export class Billing {
   }
 
   /** @returns undefined until she has connected. */
-  activityAt(atMs: number): Activity | undefined {
+  activityAt(atMs: number): BillingActivity | undefined {
     return valueAt(this.#fault, instantAt(atMs)) ?? valueAt(this.#code, instantAt(atMs));
   }
 

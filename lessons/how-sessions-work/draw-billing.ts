@@ -20,7 +20,7 @@ import { drawWire } from '../../core/pictures/stage/paint/wires/draw-wires.ts';
 import { drawZooKeeper } from '../../core/pictures/stage/paint/zookeeper/draw-zookeeper.ts';
 import type { CardBox, Stage, Status } from '../../core/pictures/stage/stage.ts';
 import { valueAt } from '../../core/pictures/stage/track.ts';
-import { type Activity, type Billing, type CustomerBill, isDouble } from './billing.ts';
+import { type BillingActivity, type Billing, type CustomerBill, isDouble } from './billing.ts';
 import { latencyMs } from './cast.ts';
 
 const marks = { ana: { letter: 'A', place: 0 }, standby: { letter: 'S', place: 1 } } satisfies Record<
@@ -30,7 +30,7 @@ const marks = { ana: { letter: 'A', place: 0 }, standby: { letter: 'S', place: 1
 const price = 20;
 const tripMs = 500;
 
-const activities: Partial<Record<Activity, Status>> = {
+const activities: Partial<Record<BillingActivity, Status>> = {
   billing: { text: 'is billing', tone: 'holds' },
   paused: { text: 'has paused', tone: 'waits' },
   stopped: { text: 'has stopped', tone: 'done' },

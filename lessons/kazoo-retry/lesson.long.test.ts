@@ -68,9 +68,10 @@ test.each([
   expect(rows.map((row) => row.notes[0])).toEqual(notes);
 });
 
-test('the listing of the fix catches the timeout, which kazoo’s retry lets through', () => {
+test('the listing of the fix lets the timeout through, as kazoo’s retry does', () => {
   const [ana] = boxesOfKind(storyStage(lesson, runOf(lesson, 'each')), 'card');
-  expect(ana!.listing.lines.map(({ text }) => text)).toContain('  except KazooTimeoutError: break');
+  const catches = ana!.listing.lines.flatMap(({ text }) => (text.includes('except') ? text.trim() : []));
+  expect(catches).toEqual(['except (ConnectionLoss, SessionExpiredError):']);
 });
 
 test('claims that can fail do', () => {

@@ -91,8 +91,8 @@ test('once the herd has claimed, the stage shows one winner and the failed claim
 
 test.each([
   ['as-written', {}, 'Line 2 is at fault: even the taken ones'],
-  ['unclaimed', { poolSize: 30 }, 'Line 5 is at fault: polls again, forever'],
-  ['all-watch', {}, 'Line 5 is at fault: wakes all of them'],
+  ['unclaimed', { poolSize: 30 }, 'Line 7 is at fault: polls again, forever'],
+  ['all-watch', {}, 'Line 7 is at fault: wakes all of them'],
 ])('in %s with %o, the stage says: %s', (variant, knobs, says) => {
   const trace = run(variant, knobs);
   expect(describeStage(stageFor(lesson, trace), trace.records.at(-1)!).join()).toContain(says);

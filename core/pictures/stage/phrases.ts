@@ -1,7 +1,7 @@
 /** Where a line of code may wrap, on a page and in a picture. */
 
 /** A part of a line that stays in one row, unless it is longer than a whole row. The spaces between phrases belong to none. */
-export interface Phrase {
+export interface CodePhrase {
   from: number;
   to: number;
   /** It is a comment that begins with this marker, which each of its rows repeats. */
@@ -23,8 +23,8 @@ const breakPattern =
 const part = new RegExp([commentPattern, stringPattern, joinedPattern, breakPattern].join('|'), 'g');
 
 /** A phrase ends after an opening bracket, a comma or an operator, and before a comment. The first one includes the indent. */
-export function phrasesOf(text: string): Phrase[] {
-  const phrases: Phrase[] = [];
+export function phrasesOf(text: string): CodePhrase[] {
+  const phrases: CodePhrase[] = [];
   let from = 0;
   function endAt(end: number, marker?: string): void {
     const to = text.slice(0, end).trimEnd().length;

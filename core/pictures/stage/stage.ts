@@ -466,8 +466,6 @@ export interface CodeLine {
   text: string;
   /** The characters that differ from the lesson's baseline. */
   changed?: [from: number, to: number];
-  /** What it is about, such as `half-open`. A story folds the line until it has taught that. */
-  topic?: string;
 }
 
 export interface CardBox extends BoxBase {

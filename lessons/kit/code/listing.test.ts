@@ -21,17 +21,13 @@ test('readers see neither imports nor marks', () => {
 
 // @at retry:trying retry:waiting @name call
 await work(); // A remark.
-// @topic pause
 /** @type {number} */
 let ms = 5;
-ms++;
-// @end
 done();
 `;
   expect(linesOf(source)).toEqual([
     { text: 'await work(); // A remark.', at: ['retry:trying', 'retry:waiting'], name: 'call' },
-    { text: 'let ms = 5;', topic: 'pause' },
-    { text: 'ms++;', topic: 'pause' },
+    { text: 'let ms = 5;' },
     { text: 'done();' },
   ]);
   expect(() => linesOf('// @on retry:trying')).toThrow('unknown mark "@on"');

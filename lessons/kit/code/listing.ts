@@ -4,7 +4,7 @@ import type { ListingLine, ProgramCode } from '../../../core/pictures/stage/read
 
 /** A file of code without its imports, and with its marks as fields. `npm run listings` writes these into `printed.ts`. */
 export interface Printed<Name extends string = never> extends Pick<ProgramCode, 'language'> {
-  lines: readonly (Pick<ListingLine, 'text' | 'at' | 'topic'> & { name?: Name })[];
+  lines: readonly (Pick<ListingLine, 'text' | 'at'> & { name?: Name })[];
 }
 
 /** What a run adds to a line. */

@@ -1,7 +1,7 @@
 /** Compiles what stands between the beats of a column. `column-text.ts` describes the syntax. */
 import { takeOf } from '../source/finished/take.ts';
 import { type BeatContext, withoutMarkup } from './beat-context.ts';
-import { findBeat, idsOfBeat } from './beat-ids.ts';
+import { idsOfBeat } from './beat-ids.ts';
 import { type LeadingPart, withClosingQuestions } from './closing-questions.ts';
 import { type ColumnPart, columnPartsIn, quotedFigure } from './column-text.ts';
 import type { Column, ColumnBlock } from './column.ts';
@@ -10,7 +10,6 @@ import { incidentIn } from './incident.ts';
 import { type BeatText, idOfChoice, withApostrophes } from './markdown.ts';
 import { knownName, type Reporter } from './problems.ts';
 import { noteHtml, proseHtml, type ProseScope, type ProseServices, withQuotes } from './prose.ts';
-import { foldsOf } from './staging.ts';
 
 export interface CompiledColumn {
   column: Column;
@@ -41,7 +40,7 @@ export function lessonColumnOf(
       const scope = { quoted: figure(id), figure };
       if (is === 'incident') return { is, ...incidentIn(lines, scope) };
       if (is === 'fifty-runs') return { is, ...fiftyRunsChartIn(lines, scope) };
-      return { is: 'code', lines: programIn(lines[0]!.text, scope, beats) };
+      return { is: 'code', lines: programIn(lines[0]!.text, scope) };
     },
   });
 }
@@ -108,16 +107,14 @@ function withFoldedAsides(blocks: readonly ColumnBlock[]): ColumnBlock[] {
   return folded;
 }
 
-/** Leaves out the lines that the figure folds, because the lesson has yet to teach them. */
-function programIn(text: string, { figure }: ProseScope, beats: readonly BeatText[]): string[] {
+function programIn(text: string, { figure }: ProseScope): string[] {
   const [, box, id] = /^::: code (?:(\S+) )?\{#(.+)\}$/.exec(text) ?? [];
   if (id === undefined) throw new RangeError('name the figure whose code this is: "::: code BOX {#ID}"');
   const { lesson, script, services } = figure(id);
   const { boxes } = takeOf(lesson, script, script.shown, services.simulate).stage;
   const owner = boxes.find((each) => (box ? each.id === box : each.kind === 'card'));
   const listing = owner && 'listing' in owner ? owner.listing : undefined;
-  const folds = foldsOf(findBeat(beats, id)!);
-  const lines = listing?.lines.filter(({ topic = '' }) => !folds.includes(topic)) ?? [];
+  const lines = listing?.lines ?? [];
   if (lines.length === 0)
     throw new RangeError(`the figure "${id}" has no code for "${box ?? owner?.id}"; name a box that has some`);
   return lines.map((line) => line.text);

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { memoize } from '../../../core/collections/memoize.ts';
-import kazooRetry from '../../kazoo-retry/lesson.ts';
 import lesson from '../../two-holders/lesson.ts';
 import { meansFor } from '../fixtures/means.ts';
 import { storyOf } from './story-of.ts';
@@ -71,14 +70,4 @@ test('the fixed run lists the changed lines of each program, once for the worker
   expect(broken!.changes).toEqual([]);
   expect(added).toEqual([expect.stringContaining('token'), expect.stringContaining('token')]);
   expect(fixed!.changes.map(({ name }) => name)).toContain('Ana, Bo');
-});
-
-test('the fix leaves out the lines of a folded topic', () => {
-  const shown = (settings: string) => {
-    const markdown = `# Why?\nFind out.\n\n::: Look. {#0}\n:::\n::: end: Fix it. {#2}\n${settings}- as-written: Late.\n- each: In time.\n:::`;
-    const { runs } = storyOf(kazooRetry, markdown, meansFor(kazooRetry)).beats.find((beat) => beat.kind === 'end')!;
-    return runs[1]!.changes.flatMap(({ lines }) => lines.map(({ text }) => text.trim()));
-  };
-  expect(shown('')).toContain('sleep(wait)');
-  expect(shown('fold: backoff\n')).not.toContain('sleep(wait)');
 });

@@ -2,7 +2,7 @@
  * The last beat: the broken run and the fixed one, each resting on its proof frame.
  *
  *     ::: end: A lock can't stop a late write. A fencing token can. {#end}
- *     fault: freeze at 2 s for 20 s              also set, from, rest, speed, axis, lanes, fold and reuse: see `script.ts`
+ *     fault: freeze at 2 s for 20 s              also set, from, rest, speed, axis, lanes and reuse: see `script.ts`
  *     drag: length 0 s to 22 s by 0.5 s          one handle for both runs
  *     - as-written [Without a token]: RESULT     a variant, its title, and how it ends
  *     - corrected [With a token]: RESULT
@@ -20,7 +20,6 @@ import { takeWords } from '../source/finished/take.ts';
 import { changesBetween } from './fix-changes.ts';
 import type { Attempt, BeatText, Item, ReportProblem } from './markdown.ts';
 import { scriptItemIn } from './script-items.ts';
-import { foldsOf } from './staging.ts';
 import type { BeatScript, EndRun, ReaderPick } from './story.ts';
 
 interface EndingContext {
@@ -63,7 +62,7 @@ export function endRunsIn(text: BeatText, context: EndingContext): EndRun[] {
     title,
     note,
     script: scripts[at]!,
-    changes: at === 0 ? [] : changesBetween(lesson, traces[0]!, traces[at]!, foldsOf(text)),
+    changes: at === 0 ? [] : changesBetween(lesson, traces[0]!, traces[at]!),
   }));
 }
 

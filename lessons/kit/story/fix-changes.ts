@@ -14,19 +14,13 @@ const shortLines = 12;
 
 /**
  * A change that several boxes share is listed once. A fix that changes no code lists the settings that it changes.
- * @param folds the topics of the lines that are left out, because the lesson doesn't teach them.
  */
-export function changesBetween(
-  lesson: Lesson,
-  broken: Trace,
-  fixed: Trace,
-  folds: readonly string[],
-): EndRun['changes'] {
+export function changesBetween(lesson: Lesson, broken: Trace, fixed: Trace): EndRun['changes'] {
   const programsIn = (trace: Trace) =>
     listingsOf({ ...stagedRun(lesson, trace), settings: [] }).map(({ id, name, lines }) => ({
       id,
       name,
-      texts: lines.filter(({ topic }) => !topic || !folds.includes(topic)).map(({ text }) => text),
+      texts: lines.map(({ text }) => text),
     }));
   const before = programsIn(broken);
   const changed = programsIn(fixed).flatMap(({ id, name, texts }) => {

@@ -1,19 +1,13 @@
-/** What a story needs to know about the stage's code: its topics, and what a fix changes. */
+/** What a story needs to know about the stage's code: what a fix changes. */
 import { groupBy } from '../../../core/collections/group-by.ts';
 import { listingsOf, type NamedListing } from '../../../core/pictures/stage/read/code-box.ts';
 import { type DiffLine, diffOf } from '../../../core/pictures/stage/read/code/changes.ts';
-import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline, variantOf } from '../model.ts';
 import { stagedRun } from '../stage.ts';
 import type { RunOf } from './numbers.ts';
 import { settingText } from './setting-text.ts';
 import type { FixDiff } from './story.ts';
-
-export function codeTopics(lesson: Lesson, trace: Trace): string[] {
-  const lines = listingsOf(stagedRun(lesson, trace)).flatMap((listing) => listing.lines);
-  return [...new Set(lines.flatMap(({ topic }) => topic ?? []))];
-}
 
 /** @param original the variant that the fix is compared with. */
 export function fixDiff(lesson: Lesson, runOf: RunOf, id: string, original = baseline): FixDiff {

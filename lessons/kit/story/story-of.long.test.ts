@@ -105,7 +105,7 @@ describe('remedies', () => {
     const { remedies } = beatIn(text) as RemediesBeat;
     const [settings, code] = remedies.map(({ diff }) => diff.map((line) => (line.sign ?? '') + line.text));
     expect(settings).toEqual(['-Session timeout: 10\u00a0s', '+Session timeout: 40\u00a0s']);
-    expect(code).toContain('+await report.write(text, lock.token)');
+    expect(code).toContain('+  await report.write(text, lock.token);');
     expect(code!.join()).not.toContain('work()');
     expect(new Set(remedies[1]!.diff.map(({ owner }) => owner)).size).toBe(2);
   });

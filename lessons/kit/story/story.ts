@@ -87,8 +87,6 @@ interface Ending {
   runs: EndRun[];
   /** What a primer shows instead. */
   plays?: EndPlay[];
-  /** The topics of the lines of code that are folded. */
-  folds?: string[];
 }
 
 /** A primer's figure, at the instant when “Show me” has met some of its goals. */
@@ -115,8 +113,6 @@ export type StagedBeat = Words & {
   panels: ('timeline' | 'code' | 'machine')[];
   /** The card whose code is spelled out. */
   open?: string | undefined;
-  /** The topics of the lines of code that are folded, because the story has yet to teach them. */
-  folds: string[];
   /** HTML that replaces the stage after the last stop. */
   tree?: string | undefined;
 } & ({ kind: 'watch' | 'your-turn' } | { kind: 'ask'; choices: Choice[] } | { kind: 'remedies'; remedies: Remedy[] });

@@ -6,7 +6,7 @@ import { centreOf, clamp, frameOf, inset, type Scene } from '../../../core/pictu
 /** A phone's drawing runs from top to bottom, so that a write has a long way to go. Any other runs from left to right. */
 export function framesOf([zookeeper, ana, bo, report]: readonly string[], room: Box): Map<string, Box> {
   const { x, y, width, height } = room;
-  if (width < 520 && height >= 290) {
+  if (width < 520 && height >= 270) {
     const row = (from: number, to: number): Box => ({ x, width, y: y + from * height, height: (to - from) * height });
     return new Map([
       [zookeeper!, row(0, 0.18)],

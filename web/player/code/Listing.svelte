@@ -1,6 +1,5 @@
 <!-- Lines of code, in the one style of every story: who is where, what has changed, and which line is at fault. -->
 <script lang="ts">
-  import { counted } from '../../../core/text/count.ts';
   import { reuseUnchanged } from '../reuse-unchanged.ts';
   import type { CodeRow } from './code-rows.ts';
   import CodeText from './CodeText.svelte';
@@ -10,19 +9,17 @@
     rows: readonly CodeRow[];
     /** How many marks the gutter has room for. */
     seats?: number;
-    onfold?: () => void;
   }
-  const { rows, seats = 0, onfold }: Props = $props();
+  const { rows, seats = 0 }: Props = $props();
   const reuse = reuseUnchanged<readonly CodeRow[]>();
 </script>
 
 <div class="lines" style:--seats={seats}>
-  {#each reuse(rows) as { line, isWords, isRunning, people = [], values = [], blame, laterBlame, fold }, at (fold ? 'fold' : at)}
+  {#each reuse(rows) as { line, isWords, isRunning, people = [], values = [], blame, laterBlame }, at (at)}
     <div
       class="line"
       data-sign={line.sign}
       class:edited={isEdited(line)}
-      class:fold={fold !== undefined}
       class:running={isRunning}
       class:blamed={blame !== undefined}
     >
@@ -34,11 +31,7 @@
       </span>
       <span class="sign" aria-hidden="true">{line.sign?.replace('-', '−')}</span>
       <span class="body">
-        {#if fold}
-          <button type="button" aria-expanded={fold.isOpen} onclick={onfold}>
-            <span>{counted(fold.count, 'lines')} of detail</span>
-          </button>
-        {:else if isWords}<span class="said">{line.text}</span>
+        {#if isWords}<span class="said">{line.text}</span>
         {:else}<CodeText {line} />{/if}
         {#if blame}<b class="blame">{blame}</b>
         {:else if laterBlame || values.length > 0}
@@ -134,30 +127,6 @@
   .said {
     font: 1.1em / var(--row) var(--sans);
   }
-  button {
-    display: flex;
-    align-items: center;
-    gap: 0.45em;
-    min-height: 24px;
-    margin-inline: 0 auto;
-    color: color-mix(in srgb, var(--soft) 70%, var(--ink));
-  }
-  button span {
-    font: max(13px, 0.85em) / 1.15 var(--sans);
-  }
-  button:hover span {
-    text-decoration: underline;
-  }
-  button::before {
-    content: '';
-    width: 0.5em;
-    height: 0.6em;
-    background: currentColor;
-    clip-path: polygon(0 0, 100% 50%, 0 100%);
-  }
-  [aria-expanded='true']::before {
-    rotate: -90deg;
-  }
   b {
     border-radius: 4px;
     padding: 0 0.4em;
@@ -188,12 +157,6 @@
   .later::before {
     content: attr(data-text);
   }
-  /* Here a listing grows downwards, so only its first row stays put. On a phone, the last one does. */
-  @media (min-width: 901px) {
-    .fold {
-      order: -1;
-    }
-  }
   @media (max-width: 1180px) {
     .line {
       padding-inline: 4px 2px;
@@ -210,11 +173,6 @@
     .people:has(i + i) + .sign {
       width: 0.25em;
       visibility: hidden;
-    }
-  }
-  @media (max-width: 900px) {
-    button {
-      min-height: 40px;
     }
   }
 </style>

@@ -13,8 +13,6 @@ export interface CodeRow {
   blame?: string | undefined;
   /** The blame that is still to come. It takes up its room, so that no line moves then. */
   laterBlame?: string | undefined;
-  /** The row opens and closes this many lines, and stands in for them while it is closed. */
-  fold?: { count: number; isOpen: boolean };
 }
 
 /** @param pointers for each line: who is at it. */
@@ -24,18 +22,4 @@ export function primerRows(lines: LiveBeat['code'], pointers: readonly string[] 
     isRunning: Boolean(pointers[at]),
     values: pointers[at] ? [{ text: `← ${pointers[at]}` }] : [],
   }));
-}
-
-/** Folds the lines of these topics into one row, which stands apart so that it doesn't interrupt the code. */
-export function withFolds(rows: readonly CodeRow[], topics: readonly string[], isOpen: boolean): readonly CodeRow[] {
-  const inside = rows.filter(({ line }) => line.topic !== undefined && topics.includes(line.topic));
-  if (inside.length === 0) return rows;
-  const toggle = { line: { text: '' }, fold: { count: inside.length, isOpen } };
-  if (isOpen) return [...rows, toggle];
-  const marks = {
-    isRunning: inside.some(({ isRunning }) => isRunning),
-    people: inside.flatMap(({ people = [] }) => people),
-    blame: inside.find(({ blame }) => blame !== undefined)?.blame,
-  };
-  return [...rows.filter((row) => !inside.includes(row)), { ...toggle, ...marks }];
 }

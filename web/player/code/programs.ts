@@ -30,10 +30,7 @@ export function programsOf(stage: Stage, open: string | undefined, isDiff: boole
   return codeGroupsApart(stage).map((owners) => {
     const owner = owners.find(({ id }) => id === open) ?? owners[0]!;
     const texts = textsOf(owner);
-    const lines = wholeDiffOf((isDiff && owner.listing.before) || texts, texts).map((line) => {
-      const topic = owner.listing.lines[line.index ?? -1]?.topic;
-      return topic ? { ...line, topic } : line;
-    });
+    const lines = wholeDiffOf((isDiff && owner.listing.before) || texts, texts);
     return {
       owner,
       owners,

@@ -241,7 +241,7 @@ describe('what a library does by itself', () => {
 test('a store shows which stamps it compared, and is blamed only if the last write loses', () => {
   const stages = ['counter-busy', 'counter-busy-phone'].map((variant) => stageOf(clocks, variant));
   expect(stages.map((stage) => last(partIn(stage, 'store', 'rivals').ruling)?.text)).toEqual(['22 > 20', '1 < 20']);
-  expect(stages.map((stage) => boxIn(stage, 'panel', 'store').listing?.blame?.line)).toEqual([undefined, 0]);
+  expect(stages.map((stage) => boxIn(stage, 'panel', 'store').listing?.blame?.line)).toEqual([undefined, 1]);
 });
 
 test('while its holder hangs, only a lock that nothing renews runs down', () => {

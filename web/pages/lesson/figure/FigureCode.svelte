@@ -25,7 +25,7 @@
   }
   let { programsAt, listing, roomPx, isListed = true, isDiff = false, isCut = $bindable(), children }: Props = $props();
   /** A listing of this many rows is shown whole, even at the drawing's cost. */
-  const shortRows = 6;
+  const shortRows = 8;
   const isWide = $derived(roomBeside.current);
   const rowPx = $derived(isWide ? 20 : 17);
   const paddingPx = 10;
@@ -94,15 +94,16 @@
   }
   /* Lines have been left out here. */
   .excerpt > :global(* + *) {
-    margin-top: -1px;
-    border-top: 1px dashed var(--soft);
+    margin-top: -2px;
+    border-top: 2px dashed var(--soft);
   }
   button {
     height: 40px;
     padding-inline: 8px;
     color: var(--soft);
     font-size: 14px;
-    text-decoration: underline var(--line);
+    text-decoration-line: underline;
+    text-decoration-color: var(--line);
     text-underline-offset: 3px;
     touch-action: manipulation;
   }

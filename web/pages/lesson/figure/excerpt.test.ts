@@ -29,3 +29,8 @@ test('changes that stand apart form groups, and a fix that has no room says so',
   expect(excerptOf([rows], 3, 40)).toMatchObject({ groups: [{ length: 1 }, { length: 2 }], isCut: false });
   expect(excerptOf([rows], 2, 40).isCut).toBe(true);
 });
+
+test('a fix that has no room keeps neighbouring lines, and leaves none out between them', () => {
+  const texts = ['if (token < memory.highest) {', 'return false;', '}', 'memory.highest = token;'];
+  expect(textsOf(texts.map((text) => ({ line: { text, sign: '+' } })))).toEqual(texts.slice(0, 2));
+});

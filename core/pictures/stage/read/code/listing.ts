@@ -36,8 +36,6 @@ export type ChooseCode = (program: Program) => ProgramCode | undefined;
 
 export interface ListingLine {
   text: string;
-  /** What a story's `fold` setting calls it. Readers see this name on the fold. */
-  topic?: string;
   /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
   at?: readonly QualifiedState[];
   /**
