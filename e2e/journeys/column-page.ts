@@ -46,7 +46,7 @@ export async function goToTheEnd(page: Page): Promise<void> {
     await onward.press('Enter');
     // “Skip” keeps the focus, and becomes “Go on”.
     if (await onward.evaluate((button) => button === document.activeElement)) await onward.press('Enter');
-    await expect(last.locator('+ *')).toBeFocused();
+    await expect(last.locator('~ :not(.figure-listing)').first()).toBeFocused();
     await expect(more.or(nextLink(page))).toBeAttached();
   }
   await page.locator('#app #end').evaluate((element) => element.scrollIntoView());

@@ -28,7 +28,7 @@ test('a team opens a ready course, changes it, and keeps its plan', async ({ pag
   await expect(page).toHaveURL(new RegExp(`${lessons[0]!.id}\\.html\\?course=`));
   const { id } = beatsOf(lessons[0]!.id).find(({ kind }) => kind === 'ask')!;
   await page.goto(`${page.url().split('#')[0]}#${id}`);
-  await expect(unit(page, id).locator('figcaption')).toContainText(asked.slice(0, asked.lastIndexOf('?')));
+  await expect(page.locator(`#${id}-task`)).toContainText(asked.slice(0, asked.lastIndexOf('?')));
 });
 
 test('every plan and summary prints on one sheet, and a summary has each lesson’s fix', async ({ page }) => {

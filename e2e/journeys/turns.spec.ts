@@ -71,8 +71,8 @@ test('a fix that is chosen before the simulator has arrived plays when it does',
 test('a fix marks only what has changed, and its old lines can be hidden', async ({ page }) => {
   const figure = await openFigure(page, 'lease.html#fencing?option=fenced');
   await expect(figure.locator('ins .changed').first()).toContainText('token');
-  await expect(figure.getByRole('deletion').first()).toBeVisible();
   await button(figure, 'All the code').click();
+  await expect(figure.getByRole('deletion').first()).toBeVisible();
   await figure
     .getByRole('button', { name: /^Hide \d old line/ })
     .first()

@@ -193,7 +193,10 @@ function fixOf(root: string, lesson: Lesson): Fix {
 }
 
 /** A diff needs the whole code beside it. Without a snippet, that is the lesson's own, and the diff adds nothing. */
-function fixHtml(fix: Fix, { snippets: [snippet] = [] }: Story): HtmlContent {
+function fixHtml(fix: Fix, { snippets = [] }: Story): HtmlContent {
+  // All lessons share one sheet, so each gets its shortest snippet. A test of the reader's own code isn't a fix.
+  const fixes = snippets.filter(({ title }) => title.startsWith('The fix'));
+  const [snippet] = fixes.toSorted((a, b) => a.code.split('\n').length - b.code.split('\n').length);
   if (!snippet) return codeHtml(fix.name, codeLines(fix.code));
   return [diffHtml(fix), codeHtml(`With ${snippet.ranWith}`, codeLines(snippet.code.split('\n')))];
 }

@@ -30,7 +30,9 @@ export function readOn(unit: HTMLElement): void {
   const end = Math.max(bottom, unit.getBoundingClientRect().bottom);
   const distance = Math.max(top - barPx, end - innerHeight * 0.45);
   glide(distance > slackPx ? distance : stride(Infinity));
-  if (unit.nextElementSibling instanceof HTMLElement) focusOn(unit.nextElementSibling);
+  // A fix's listing may follow the figure, but it comes and goes with the run, and would take the focus with it.
+  const next = unit.parentElement!.querySelector<HTMLElement>(`[id="${unit.id}"] ~ :not(.figure-listing)`);
+  if (next) focusOn(next);
 }
 
 /** The arrows belong to an editor, and to code that scrolls sideways. */

@@ -92,7 +92,7 @@ export class ClosingRuns implements Interaction {
 
   #showRecordings(isShown: boolean): void {
     this.#pause();
-    this.recordings = isShown ? this.recorded.map((run) => new RecordedRun(this.#lesson, run)) : [];
+    this.recordings = isShown ? this.recorded.map((run) => new RecordedRun(this.#lesson, run, this.#source)) : [];
   }
 
   #pause(): void {

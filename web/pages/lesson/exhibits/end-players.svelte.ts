@@ -43,11 +43,12 @@ export class RecordedRun {
   readonly player: BeatPlayer;
   loaded = $state.raw<RecordedTake>();
 
-  constructor(lesson: string, { title, note, script }: EndRun) {
+  constructor(lesson: string, { title, note, script }: EndRun, takes: TakeSource) {
     const loading = loadRecordedTake(lesson, script);
     this.title = title;
     const load = async () => {
-      this.loaded = await loading;
+      // The page's own runs wait for the drawing's painter, which a recording needs too.
+      [this.loaded] = await Promise.all([loading, takes(script, {})]);
       const { take } = this.loaded;
       // The numbers in a note are the simulation's.
       return { take, html: /\d/.test(note) ? escaped(take.verdict!.result) : note };

@@ -61,7 +61,7 @@
 </script>
 
 <div class="code" style:--code-row="{rowPx}px" bind:clientWidth={width}>
-  <div class="rows" style:min-height={!isWide && isListed && (isDiff || !fits) ? `${excerptPx}px` : undefined}>
+  <div class="rows" style:min-height={isListed && (!fits || (isDiff && !isWide)) ? `${excerptPx}px` : undefined}>
     {#if excerpt}
       <div class="excerpt" role="group" aria-label="Code">
         {#each excerpt.groups as rows, at (at)}<Listing {rows} seats={1} />{/each}
