@@ -15,7 +15,7 @@ export function answers(release: Release, tab: Tab, { product }: Project): Probe
     await tab.open(`${lesson}.html#${beat.id}`, { [`zootrope:said:${lesson}/${question}`]: id });
     const figure = tab.page.locator(`#app figure#${beat.id}`);
     const pressed = figure.locator('li [aria-pressed=true]');
-    const recalled = figure.locator('p:not(.room)', { hasText: 'This lesson used to ask' });
+    const recalled = figure.locator('p:not(.room p)', { hasText: 'This lesson used to ask' });
     const guessed = figure.locator('[role=status] small', { hasText: 'Your last guess' });
     await pressed.or(recalled).or(guessed).waitFor({ state: 'attached' });
     return tab.watch(async () => {
