@@ -68,10 +68,10 @@ test.each([
   expect(rows.map((row) => row.notes[0])).toEqual(notes);
 });
 
-test('the listing of the fix lets the timeout through, as kazoo’s retry does', () => {
+test('the listing of the fix catches the timeout, which kazoo’s retry lets through', () => {
   const [ana] = boxesOfKind(storyStage(lesson, runOf(lesson, 'each')), 'card');
-  const catches = ana!.listing.lines.flatMap(({ text }) => (text.includes('except') ? text.trim() : []));
-  expect(catches).toEqual(['except (ConnectionLoss, SessionExpiredError):']);
+  const catches = ana!.listing.lines.flatMap(({ text }) => (text.trim().startsWith('except') ? text.trim() : []));
+  expect(catches).toEqual(['except (ConnectionLoss, SessionExpiredError):', 'except Exception:']);
 });
 
 test('claims that can fail do', () => {
