@@ -1,7 +1,7 @@
 import { expect, type Page, test } from 'playwright/test';
 import { readyCourses } from '../../lessons/extras/courses.ts';
 import { stepOf } from '../../lessons/extras/path.ts';
-import { beatsOf, unit } from './column-page.ts';
+import { beatsOf } from './column-page.ts';
 import { violations } from './violations.ts';
 
 const questionOf = (id: string) => stepOf(id).story.question;
